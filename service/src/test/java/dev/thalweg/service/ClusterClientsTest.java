@@ -25,6 +25,7 @@ import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
+import dev.thalweg.service.internal.Storage;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal;
 
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteDataSource;
 
 /** The documents of a service, in a folder or in a PostgreSQL database. */
-final class Storage implements AutoCloseable {
+public final class Storage implements AutoCloseable {
     /** Opens the journal when it is needed. */
     @FunctionalInterface
     private interface Opener {
@@ -39,7 +39,7 @@ final class Storage implements AutoCloseable {
     }
 
     /** Opens a folder, which is created if it is missing. Only one process can do this at a time. */
-    static Storage folder(Path folder) throws StoreException {
+    public static Storage folder(Path folder) throws StoreException {
         try {
             PrivateFolder.requireOwned(folder);
         } catch (IOException e) {
@@ -54,7 +54,7 @@ final class Storage implements AutoCloseable {
     }
 
     /** Opens a folder for reading, even if a service uses it. */
-    static Storage readOnly(Path folder) throws StoreException {
+    public static Storage readOnly(Path folder) throws StoreException {
         return new Storage(SqliteStore.openForReading(folder),
                 () -> JournalSnapshot.open(folder.resolve("local-first")), accounts(folder), null);
     }
@@ -66,30 +66,19 @@ final class Storage implements AutoCloseable {
     }
 
     /** Opens a database and creates missing tables. */
-    static Storage database(PostgresSettings settings) throws StoreException {
+    public static Storage database(PostgresSettings settings) throws StoreException {
         PostgresDatabase database = PostgresDatabase.open(settings);
         return new Storage(new PostgresStore(database), () -> SqlJournal.postgresql(database.pool()),
                 database.pool(), database);
     }
 
-    /**
-     * Opens a folder, or a database if the text begins with {@code jdbc:}.
-     *
-     * @param reading whether a folder is only read
-     * @throws IllegalArgumentException if the URL is invalid
-     */
-    static Storage at(String place, DatabaseLogin login, boolean reading) throws StoreException {
-        return place.startsWith("jdbc:") ? database(login.settings(place))
-                : reading ? readOnly(Path.of(place)) : folder(Path.of(place));
-    }
-
     /** Returns the service documents. */
-    ManagedStore documents() {
+    public ManagedStore documents() {
         return documents;
     }
 
     /** Returns the local-first documents. */
-    BlockingJournal journal() throws IOException {
+    public BlockingJournal journal() throws IOException {
         BlockingJournal opened = journal;
         if (opened == null) {
             opened = opener.open();
@@ -99,7 +88,7 @@ final class Storage implements AutoCloseable {
     }
 
     /** Returns connections for the tables of accounts. */
-    DataSource tables() {
+    public DataSource tables() {
         return tables;
     }
 

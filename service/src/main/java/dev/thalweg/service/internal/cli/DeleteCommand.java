@@ -1,10 +1,11 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.sync.SyncService;
+import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

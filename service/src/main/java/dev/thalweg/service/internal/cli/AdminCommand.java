@@ -1,10 +1,12 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.operations.Logs;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -41,9 +43,15 @@ abstract class AdminCommand implements Callable<Integer> {
         }
     }
 
-    /** Opens a folder or a database. */
+    /**
+     * Opens a folder, or a database if the text begins with {@code jdbc:}.
+     *
+     * @param reading whether a folder is only read
+     * @throws IllegalArgumentException if the URL is invalid
+     */
     final Storage open(String place, boolean reading) throws StoreException {
-        return Storage.at(place, login, reading);
+        return place.startsWith("jdbc:") ? Storage.database(login.settings(place))
+                : reading ? Storage.readOnly(Path.of(place)) : Storage.folder(Path.of(place));
     }
 
     /** Returns the document with a name like {@code tenant/id}. */

@@ -1,8 +1,9 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.operations.Metrics;

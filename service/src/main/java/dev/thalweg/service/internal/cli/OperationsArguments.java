@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.TlsFiles;
 import dev.thalweg.service.operations.Logs;
@@ -55,7 +55,7 @@ final class OperationsArguments {
         if (format == Logs.Format.TEXT) {
             System.err.println(notice);
         } else {
-            System.getLogger(Main.class.getName()).log(System.Logger.Level.INFO, notice);
+            System.getLogger("dev.thalweg.service.Main").log(System.Logger.Level.INFO, notice);
         }
     }
 

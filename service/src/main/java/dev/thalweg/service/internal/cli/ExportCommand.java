@@ -1,9 +1,10 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.DocumentValues;
+import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal;
 
 import dev.thalweg.server.http.HttpEndpoint;
 import java.io.IOException;
@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Responds with the OpenAPI document of the service, which {@code ./dev schema} generates. */
-final class ApiDocument implements HttpEndpoint {
-    static final String PATH = "/api/openapi.json";
+public final class ApiDocument implements HttpEndpoint {
+    public static final String PATH = "/api/openapi.json";
 
     private final String document;
 
-    ApiDocument() throws IOException {
-        try (InputStream file = Objects.requireNonNull(ApiDocument.class.getResourceAsStream("openapi.json"))) {
+    public ApiDocument() throws IOException {
+        try (InputStream file = Objects.requireNonNull(ApiDocument.class.getResourceAsStream("/dev/thalweg/service/openapi.json"))) {
             document = new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.settings.TextFile;
@@ -34,9 +34,7 @@ final class DatabaseLogin {
      */
     PostgresSettings settings(String url) {
         Map<String, String> file = login == null ? Map.of() : read(login);
-        Map<String, String> environment = command != null && command.root().userObject() instanceof Main main
-                ? main.environment()
-                : System.getenv();
+        Map<String, String> environment = command == null ? System.getenv() : ServiceCommand.environment(command);
         return new PostgresSettings(url, file.getOrDefault("user", environment.get(USER)),
                 file.getOrDefault("password", environment.get(PASSWORD)));
     }

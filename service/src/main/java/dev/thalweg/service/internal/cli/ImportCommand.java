@@ -1,9 +1,10 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentImport;
+import dev.thalweg.service.internal.Storage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

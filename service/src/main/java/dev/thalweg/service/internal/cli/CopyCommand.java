@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.AccountCopy;
@@ -6,6 +6,7 @@ import dev.thalweg.service.copy.DocumentComparison;
 import dev.thalweg.service.copy.DocumentCopy;
 import dev.thalweg.service.copy.JournalCopy;
 import dev.thalweg.service.copy.Progress;
+import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.thalweg.service;
+package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.replication.Journal;
 import dev.thalweg.server.ServerSettings;
@@ -7,9 +7,10 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.console.ConnectedClients;
 import dev.thalweg.service.console.Console;
+import dev.thalweg.service.internal.Shutdown;
+import dev.thalweg.service.internal.Shutdown.Part;
 import java.net.URI;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -31,15 +32,15 @@ final class ConsoleArguments {
      * Adds the console to the settings of a service.
      *
      * @param configured ids of the tenants in the configuration
-     * @param parts receives what must be closed after the service
+     * @param shutdown receives the console
      */
     ServerSettings addTo(ServerSettings settings, Accounts all, ManagedStore documents, Set<String> configured,
-            List<AutoCloseable> parts) {
+            Shutdown shutdown) {
         if (off) {
             return settings;
         }
         Console added = new Console(all, documents, configured);
-        parts.add(0, added);
+        shutdown.add(Part.CONSOLE, added);
         accounts = all;
         console = added;
         return added.addTo(settings);

@@ -1,0 +1,58 @@
+package dev.thalweg.service.internal;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Stops the parts of a service in the order of {@link Part}, whatever the order in which they were started. */
+public final class Shutdown {
+    /** The parts, in the order in which they stop. Each stops before those that it uses. */
+    public enum Part {
+        /** {@code /ready} fails first, so that load balancers send new clients elsewhere. */
+        READINESS,
+        /** Summaries of the service, which would keep documents open. */
+        SUMMARIES,
+        /** The deletion of old data. */
+        RETENTION,
+        /** Connected clients, which are given time to move to other services. */
+        CLIENTS,
+        /** The server, which stores what it has accepted. */
+        SERVER,
+        /** The queue in front of the journal of local-first documents. */
+        JOURNAL,
+        CONSOLE,
+        WEBHOOKS,
+        ACCOUNTS,
+        /** The node of a cluster, which gives up its documents after the server has stored their operations. */
+        CLUSTER,
+        /** The threads that the server and the node share. */
+        EVENT_LOOPS,
+        IDLE_MEMORY,
+        /** {@code /live} and {@code /metrics}, which are answered for as long as possible. */
+        OPERATIONS,
+        METRICS,
+        /** The folder or the database. */
+        STORAGE
+    }
+
+    private final ConcurrentNavigableMap<Part, AutoCloseable> running = new ConcurrentSkipListMap<>();
+
+    /** Adds a part that has been started. Any thread can call this. */
+    public void add(Part part, AutoCloseable stop) {
+        if (running.putIfAbsent(part, stop) != null) {
+            throw new IllegalStateException(part + " was added before");
+        }
+    }
+
+    /** Stops each part that is still running. An error is printed, and does not keep the other parts running. */
+    public synchronized void run() {
+        while (!running.isEmpty()) {
+            Map.Entry<Part, AutoCloseable> next = running.pollFirstEntry();
+            try {
+                next.getValue().close();
+            } catch (Exception e) {
+                System.err.println(e.getMessage());
+            }
+        }
+    }
+}

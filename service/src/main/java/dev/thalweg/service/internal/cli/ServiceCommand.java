@@ -1,0 +1,237 @@
+package dev.thalweg.service.internal.cli;
+
+import dev.thalweg.byzantine.ByzantineLimits;
+import dev.thalweg.byzantine.EntryCheck;
+import dev.thalweg.jvm.journal.BlockingJournal;
+import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.jvm.signing.JvmSignatures;
+import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.cli.ServiceOptions;
+import dev.thalweg.server.http.EventLoops;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.accounts.AccountOptions;
+import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.cluster.ClusterSettings;
+import dev.thalweg.service.cluster.ServiceCluster;
+import dev.thalweg.service.internal.ApiDocument;
+import dev.thalweg.service.internal.Shutdown;
+import dev.thalweg.service.internal.Shutdown.Part;
+import dev.thalweg.service.internal.Storage;
+import dev.thalweg.service.levee.Levee;
+import dev.thalweg.service.levee.LeveeAccounts;
+import dev.thalweg.service.operations.IdleMemory;
+import dev.thalweg.service.operations.Metrics;
+import dev.thalweg.service.operations.Operations;
+import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.retention.ServiceSummaries;
+import dev.thalweg.service.webhooks.WebhookOptions;
+import dev.thalweg.service.webhooks.Webhooks;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options and subcommands of the program, and how they start a service. */
+@Command(subcommands = {ConsoleLinkCommand.class, CopyCommand.class, ExportCommand.class, ImportCommand.class,
+    DeleteCommand.class})
+public final class ServiceCommand {
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec spec;
+
+    @Mixin
+    private ServiceOptions options = new ServiceOptions();
+
+    @Option(names = "--database", paramLabel = "URL", description = "Stores documents in PostgreSQL instead of a folder, for example jdbc:postgresql://db.example.org/thalweg.")
+    private @Nullable String database;
+
+    @Mixin
+    private DatabaseLogin login = new DatabaseLogin();
+
+    @Mixin
+    private AccountArguments accounts = new AccountArguments();
+
+    @Mixin
+    private WebhookArguments webhooks = new WebhookArguments();
+
+    @Mixin
+    private OperationsArguments operations = new OperationsArguments();
+
+    @Mixin
+    private RetentionArguments retention = new RetentionArguments();
+
+    @Mixin
+    private AuditArguments audit = new AuditArguments();
+
+    @Mixin
+    private ConsoleArguments console = new ConsoleArguments();
+
+    @Mixin
+    private ClusterArguments cluster = new ClusterArguments();
+
+    @Option(names = "--config", paramLabel = "FILE", description = "File with settings, each like 'max-sockets = 5000'. They can also be environment variables, such as THALWEG_MAX_SOCKETS. docs/settings.md lists all.")
+    @SuppressWarnings("UnusedVariable") // read by Settings
+    private @Nullable Path config;
+
+    private Map<String, String> environment = System.getenv();
+
+    /** Sets the environment variables, with the secrets of all other sources. */
+    public void useEnvironment(Map<String, String> variables) {
+        environment = variables;
+    }
+
+    /** Returns those variables for a command or subcommand. */
+    static Map<String, String> environment(CommandSpec command) {
+        for (CommandSpec mixin : command.root().mixins().values()) {
+            if (mixin.userObject() instanceof ServiceCommand service) {
+                return service.environment;
+            }
+        }
+        return System.getenv();
+    }
+
+    /** Starts the service, and returns the exit status: 0 if it runs. */
+    public int start() {
+        ServerSettings settings;
+        PostgresSettings postgres;
+        AccountOptions users;
+        WebhookOptions hooks;
+        InetSocketAddress observers;
+        Duration draining;
+        ClusterSettings nodes;
+        try {
+            audit.configure(operations.format());
+            observers = operations.address();
+            draining = operations.drainTime();
+            retention.check();
+            postgres = database == null ? null : login.settings(database);
+            if (postgres != null && (options.memory() || options.data() != null)) {
+                throw new IllegalArgumentException("--database cannot be combined with --data or --memory");
+            }
+            nodes = cluster.settings(postgres != null);
+            hooks = webhooks.options();
+            boolean configured = accounts.configured(environment);
+            if (configured && options.memory()) {
+                throw new IllegalArgumentException("Accounts cannot be combined with --memory");
+            }
+            users = configured || console.enabled() && !options.memory() ? accounts.options(environment) : null;
+            if (configured) {
+                options.withoutDevelopmentTenant();
+            }
+            settings = options.settings(
+                    new EntryCheck(JvmSignatures.VERIFIER, JvmSignatures.HASHING, ByzantineLimits.DEFAULT))
+                    .withTls(operations.tls());
+            options.notices(false).forEach(operations::tell);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(new CommandLine(spec == null ? CommandSpec.create() : spec),
+                    String.valueOf(e.getMessage()), e);
+        }
+        Shutdown shutdown = new Shutdown();
+        try {
+            Metrics metrics = new Metrics();
+            shutdown.add(Part.METRICS, metrics);
+            Operations endpoint = operations.start(observers, metrics);
+            shutdown.add(Part.OPERATIONS, endpoint);
+            ServiceSummaries summaries = new ServiceSummaries(ServiceSummaries.Times.of(settings.limits()));
+            IdleMemory memory = new IdleMemory();
+            shutdown.add(Part.IDLE_MEMORY, memory);
+            settings = settings.withMonitor(ServerMonitor.of(List.of(metrics, summaries, memory)))
+                    .withEndpoint(ApiDocument.PATH, new ApiDocument());
+            ServiceCluster node = null;
+            if (nodes != null) {
+                EventLoops loops = new EventLoops(settings.options().eventLoops());
+                shutdown.add(Part.EVENT_LOOPS, loops);
+                node = ServiceCluster.start(nodes, loops.next());
+                shutdown.add(Part.CLUSTER, node);
+                metrics.observe(node);
+                settings = settings.withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
+            }
+            Started started = options.memory() ? startInMemory(settings)
+                    : start(settings, postgres, users, hooks, metrics, shutdown);
+            ThalwegServer server = started.server;
+            shutdown.add(Part.SERVER, server);
+            shutdown.add(Part.RETENTION, retention.start(started.store, metrics));
+            summaries.start(server, started.store);
+            shutdown.add(Part.SUMMARIES, summaries);
+            metrics.observe(server, summaries);
+            console.started(server);
+            shutdown.add(Part.READINESS, endpoint::stopping);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                shutdown.add(Part.CLIENTS, () -> drain(server, draining));
+                shutdown.run();
+            }, "thalweg-stop"));
+            if (node != null && started.tables != null) {
+                node.join(started.tables).toCompletableFuture().join();
+            }
+            endpoint.ready();
+            System.out.println(server.address());
+            console.printLink(users == null ? null : users.publicUrl(), server.address());
+            return 0;
+        } catch (StoreException | ServerException | IOException | SQLException e) {
+            System.err.println(e.getMessage());
+            shutdown.run();
+            return 1;
+        }
+    }
+
+    private record Started(ThalwegServer server, ManagedStore store, @Nullable DataSource tables) {}
+
+    private static Started startInMemory(ServerSettings settings) throws ServerException {
+        double space = settings.limits().get(Limit.MEMORY_STORE);
+        MemoryStore store = new MemoryStore((long) space);
+        return new Started(ThalwegServer.start(Levee.addTo(settings), store, outcomes -> new MemoryJournal(space)),
+                store, null);
+    }
+
+    private Started start(ServerSettings settings, @Nullable PostgresSettings postgres,
+            @Nullable AccountOptions users, WebhookOptions hooks, Metrics metrics, Shutdown shutdown)
+            throws StoreException, ServerException, IOException, SQLException {
+        Storage storage = postgres == null ? Storage.folder(options.folder()) : Storage.database(postgres);
+        shutdown.add(Part.STORAGE, storage);
+        BlockingJournal journal = storage.journal();
+        ServerSettings complete = Levee.addTo(settings);
+        if (users != null) {
+            Accounts opened = Accounts.open(storage.tables(), users);
+            shutdown.add(Part.ACCOUNTS, opened);
+            Webhooks sending = Webhooks.open(storage.tables(), storage.documents(), hooks, metrics);
+            shutdown.add(Part.WEBHOOKS, sending);
+            complete = console.addTo(opened.addTo(complete, Map.of(Webhooks.PATH, sending.endpoint()))
+                    .withMonitor(ServerMonitor.of(List.of(settings.monitor(), sending.monitor()))), opened,
+                    storage.documents(),
+                    options.keys().keySet(), shutdown);
+            complete = LeveeAccounts.addTo(complete, opened, storage.documents(), console.clients());
+        }
+        ThalwegServer server = ThalwegServer.start(complete, storage.documents(), outcomes -> {
+            QueuedJournal queued = new QueuedJournal(journal, outcomes);
+            shutdown.add(Part.JOURNAL, queued);
+            console.read(queued);
+            return queued;
+        });
+        return new Started(server, storage.documents(), storage.tables());
+    }
+
+    /* Waits until load balancers know that this service stops, and then sends its clients to the others. */
+    private static void drain(ThalwegServer server, Duration time) throws InterruptedException, ServerException {
+        Duration half = time.dividedBy(2);
+        Thread.sleep(half);
+        server.close(half);
+    }
+}

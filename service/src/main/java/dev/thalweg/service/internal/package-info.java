@@ -1,0 +1,5 @@
+/** What the commands of the service share: its storage and the order of its shutdown. Not API. */
+@NullMarked
+package dev.thalweg.service.internal;
+
+import org.jspecify.annotations.NullMarked;
