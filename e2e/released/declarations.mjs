@@ -1,5 +1,6 @@
 // Prints what in a module's declarations breaks programs that were written for released ones, a line for each member.
-// usage: node declarations.mjs RELEASED.d.ts CURRENT.d.ts PROJECT, where PROJECT has the package typescript
+// usage: node declarations.mjs RELEASED.d.ts CURRENT.d.ts PROJECT [REQUESTS]
+// PROJECT has the package typescript. For a file of messages, the pattern REQUESTS matches the names of those that programs send.
 //
 // The released text of each declaration is compiled beside the current module, whose types it refers to by name. So a class
 // may have new members, but what programs receive must have all that it had, and what they provide must still be enough.
@@ -7,14 +8,15 @@ import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [released, current, project] = process.argv.slice(2);
+const [released, current, project, requests] = process.argv.slice(2);
 const ts = createRequire(pathToFileURL(`${resolve(project)}/`))("typescript");
 const RECEIVED = 1;
 const PROVIDED = -1;
 
 const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, lib: ["lib.es2022.d.ts"] };
 const source = ts.createSourceFile("released.d.ts", ts.sys.readFile(resolve(released)), ts.ScriptTarget.ES2022, true);
-const declared = Map.groupBy?.(source.statements, ({ name }) => name.text) ?? source.statements.reduce(
+const constants = source.statements.filter(ts.isVariableStatement).flatMap((node) => node.declarationList.declarations);
+const declared = source.statements.filter((node) => !ts.isVariableStatement(node)).reduce(
     (all, node) => all.set(node.name.text, [...(all.get(node.name.text) ?? []), node]), new Map());
 const isExported = (node) => node.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
 const has = (node, kind) => node.modifiers?.some((modifier) => modifier.kind === kind) ?? false;
@@ -42,6 +44,15 @@ for (const node of source.statements.filter((node) => ts.isClassDeclaration(node
     uses.get(node.name.text).add(RECEIVED);
     node.forEachChild((child) => use(child, RECEIVED));
 }
+if (requests) {
+    const start = (name, direction) => {
+        uses.get(name).add(direction);
+        declared.get(name)[0].forEachChild((child) => use(child, direction));
+    };
+    const names = [...declared.keys()];
+    names.filter((name) => new RegExp(`^(${requests})$`).test(name)).forEach((name) => start(name, PROVIDED));
+    names.filter((name) => uses.get(name).size === 0).forEach((name) => start(name, RECEIVED));
+}
 
 const lines = [];
 const labels = [];
@@ -52,7 +63,7 @@ function check(label, line) {
 const assign = (label, type, value, around = (line) => line) => check(label, around(`{ const _: ${type} = ${value}; }`));
 /** A method's parameters and result: unlike methods, call signatures are compared strictly. */
 const call = (node) => source.text.slice((node.questionToken ?? node.name).end, node.end).replace(/;?$/, ";");
-const comment = (node) => node.getText().replace(/\/\*[^]*?\*\//g, "");
+const comment = (node) => node.getText().replace(/\/\*[^]*?\*\/|^\s*\/\/.*/gm, "");
 
 /** Calls a function as its released declaration allows: one that takes fewer arguments can be assigned, but not called so. */
 function calls(label, node, callee, outer) {
@@ -130,7 +141,10 @@ for (const [name, nodes] of declared) {
     }
 }
 
-const exported = [...declared].filter(([, [node]]) => isExported(node)).map(([name]) => name);
+constants.forEach(({ name, type }) => assign(name.text, type.getText(), name.text));
+
+const exported = [...new Set([...[...declared].filter(([, [node]]) => isExported(node)).map(([name]) => name),
+    ...constants.map(({ name }) => name.text)])];
 const program = join(dirname(resolve(current)), "released-programs.ts");
 const module = `./${current.split(/[\\/]/).pop().replace(/\.d\.ts$/, ".js")}`;
 const text = [...exported.map((name) => `import { ${name} } from "${module}";`), ...lines].join("\n");

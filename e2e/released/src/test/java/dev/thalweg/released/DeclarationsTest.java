@@ -6,25 +6,43 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs in TypeScript that were written for a release compile with the declarations of this build. */
 class DeclarationsTest {
     private static final Path CURRENT = Node.ROOT.resolve("web/target/module");
+    private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
+    private static final String SCHEMA = "schema.d.ts";
+    /** The declarations that are not those of the ES modules, by the names of their copies. */
+    private static final Map<String, String> OTHERS = Map.of(SCHEMA, "docs/schema/thalweg.d.ts", "fluid-tokens.d.ts",
+            "service/fluid-tokens/index.d.ts");
+    /** The types of the schema that programs send. */
+    private static final String REQUESTS = ".*ClientMessage|.*Request|New.*|.*Change|.*Login|SummaryUpload|Registration"
+            + "|UsedInvitation";
 
     @BeforeAll
     static void install() throws Exception {
         Node.install();
     }
 
+    static List<Path> released() throws IOException {
+        try (Stream<Path> files = Files.walk(RELEASED)) {
+            return files.filter(file -> file.toString().endsWith(".d.ts")).map(RELEASED::relativize).sorted().toList();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"thalweg.d.ts", "thalweg-local.d.ts"})
-    void offerWhatWasReleased(String file) throws Exception {
-        assertThat(breaking(file, CURRENT.resolve(file)))
+    @MethodSource("released")
+    void offerWhatWasReleased(Path file) throws Exception {
+        String name = file.getFileName().toString();
+        Path current = OTHERS.containsKey(name) ? Node.ROOT.resolve(OTHERS.get(name)) : CURRENT.resolve(name);
+        assertThat(breaking(file.toString(), current))
                 .as("what breaks programs written for a release (CONTRIBUTING.md, \"Compatibility\")").isEmpty();
     }
 
@@ -41,26 +59,43 @@ class DeclarationsTest {
                 "set(key: string, value: string): Promise<PactOutcome>"},
             {"container: Container<ContainerSchema>, limit?: number", "container: Container<ContainerSchema>"},
             {"interface UndoOutcome", "interface UndoResult"},
+            {"export const SharedTallyMap: typeof SharedCounterMap;", ""},
             // These break nothing.
             {"readonly summaries?: boolean;", "readonly summaries?: boolean; readonly more?: number;"},
             {"dirty: {};", "dirty: {}; added: {};"},
             {"getPending(key: string): JsonValue | undefined;",
                 "getPending(key: string): JsonValue | undefined; more(): void;"}};
-        String declarations = Files.readString(CURRENT.resolve("thalweg.d.ts"));
+        assertThat(brokenBy(changes, "d129ae21/thalweg.d.ts", directory)).containsOnly(
+                "ClientOptions", "TokenRequest.refresh", "ConnectionState", "Container.uploadBlob", "Container.propose",
+                "Codec.integer", "PactMap.set", "new UndoRedoStackManager", "UndoOutcome", "SharedTallyMap");
+    }
+
+    @Test
+    void distinguishesMessagesThatProgramsSendFromThoseThatTheyReceive(@TempDir Path directory) throws Exception {
+        String[][] changes = {
+            {"| [\"signal\", Signal]", "| [\"signal\", Signal] | [\"more\"]"},
+            {"interface NewName {", "interface NewName { more: string;"},
+            // These break nothing.
+            {"| [\"connect_document\", ConnectRequest]", "| [\"connect_document\", ConnectRequest] | [\"more\"]"},
+            {"interface Health {", "interface Health { more: string;"}};
+        assertThat(brokenBy(changes, "d129ae21/" + SCHEMA, directory)).containsOnly("ServerMessage", "NewName");
+    }
+
+    /** The members that are reported after texts have been replaced in released declarations. */
+    private static List<String> brokenBy(String[][] changes, String released, Path directory) throws Exception {
+        String declarations = Files.readString(RELEASED.resolve(released));
         for (String[] change : changes) {
             assertThat(declarations).contains(change[0]);
             declarations = declarations.replace(change[0], change[1]);
         }
         Path changed = Files.writeString(directory.resolve("thalweg.d.ts"), declarations);
-        assertThat(breaking("thalweg.d.ts", changed)).extracting(line -> line.replaceFirst(": .*", "")).containsOnly(
-                "ClientOptions", "TokenRequest.refresh", "ConnectionState", "Container.uploadBlob", "Container.propose",
-                "Codec.integer", "PactMap.set", "new UndoRedoStackManager", "UndoOutcome");
+        return breaking(released, changed).stream().map(line -> line.replaceFirst(": .*", "")).toList();
     }
 
     private static List<String> breaking(String released, Path current) throws IOException, InterruptedException {
-        List<String> lines = Node.run("e2e/released/declarations.mjs", "e2e/released/api/" + released,
-                current.toString(), Node.PROJECT);
-        assertThat(lines.getLast()).matches("\\d{3} checks");
+        List<String> lines = Node.run("e2e/released/declarations.mjs", RELEASED.resolve(released).toString(),
+                current.toString(), Node.PROJECT, released.endsWith(SCHEMA) ? REQUESTS : "");
+        assertThat(lines.getLast()).matches("[1-9]\\d+ checks");
         return lines.subList(0, lines.size() - 1);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -43,10 +44,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A method starts with {@code open} where a program can override it and with {@code abstract} where it must; in types
  * that a program cannot extend with neither. Names in {@code java.lang} are short.
+ *
+ * <p>Packages named {@code internal}, their subpackages, and members whose signatures name their types are not API.
  */
 final class JavaApi {
     /* What the kind of a type says already. */
     private static final Set<String> IMPLIED = Set.of("java.lang.Object", "java.lang.Enum", "java.lang.Record");
+    private static final Pattern INTERNAL = Pattern.compile("\\.internal\\.");
 
     private final Elements elements;
     private final Types types;
@@ -142,6 +146,7 @@ final class JavaApi {
                 members.add(line(type, member));
             }
         }
+        members.removeIf(INTERNAL.asPredicate());
         lines.addAll(members);
         return lines;
     }
@@ -292,7 +297,8 @@ final class JavaApi {
     }
 
     private static boolean isAccessible(Element type) {
-        return isVisible(type) && (!(type.getEnclosingElement() instanceof TypeElement outer) || isAccessible(outer));
+        return isVisible(type) && !INTERNAL.matcher(type.toString()).find()
+                && (!(type.getEnclosingElement() instanceof TypeElement outer) || isAccessible(outer));
     }
 
     private static boolean isVisible(Element element) {

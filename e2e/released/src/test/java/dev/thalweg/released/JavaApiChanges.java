@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 /** Compares the API of a build with a released one, which a file keeps: names of types, each above its indented lines. */
 final class JavaApiChanges {
     private static final String INDENT = "  ";
+    private static final String ITSELF = "the type itself";
 
     private JavaApiChanges() {}
 
@@ -33,7 +34,10 @@ final class JavaApiChanges {
         return types;
     }
 
-    static void write(Path file, Map<String, Set<String>> types) throws IOException {
+    /** Adds types and lines to a file. Its lines stay, also those of members that are inherited now. */
+    static void add(Path file, Map<String, Set<String>> added) throws IOException {
+        Map<String, Set<String>> types = read(file);
+        added.forEach((name, described) -> types.computeIfAbsent(name, key -> new LinkedHashSet<>()).addAll(described));
         List<String> lines = new ArrayList<>();
         types.forEach((name, described) -> {
             lines.add(name);
@@ -56,7 +60,7 @@ final class JavaApiChanges {
             // Programs that tell all cases apart lack the new one.
             offered.stream().filter(line -> isCase(line) && !lines.contains(line) && lines.stream()
                     .anyMatch(JavaApiChanges::isCase)).forEach(line -> changes.add("new case: " + name + ": " + line));
-            if (lines.iterator().next().startsWith("open ")) {
+            if (lines.stream().anyMatch(line -> line.startsWith("open ") && member(line).equals(ITSELF))) {
                 for (Demand demand : api.demands(name)) {
                     if (!isKnown(demand, name, released)) {
                         String owner = released.containsKey(demand.owner()) ? demand.owner() : name;
@@ -78,7 +82,7 @@ final class JavaApiChanges {
 
     private static String member(String line) {
         if (line.matches("(open )?(inner )?(class|interface|record|enum|annotation_type)\\b.*")) {
-            return "the type itself";
+            return ITSELF;
         }
         return line.replaceAll("\\(.*", "").replaceAll(".* ", "");
     }

@@ -34,7 +34,7 @@ class JavaApiTest {
             for (Path entry : classPath) {
                 api.typesIn(entry, PACKAGES).forEach(name -> types.put(name, api.describe(name)));
             }
-            JavaApiChanges.write(FILE, types);
+            JavaApiChanges.add(FILE, types);
         }
     }
 
@@ -121,9 +121,30 @@ class JavaApiTest {
                 "removed or changed: p.All.Value: is Comparable<p.All.Value>");
     }
 
-    private static JavaApi compiled(Path directory, String source) throws IOException {
-        Path file = Files.writeString(Files.createDirectories(directory).resolve("All.java"), source);
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", directory.toString(), file.toString()));
+    @Test
+    void leavesOutInternalPackages(@TempDir Path directory) throws IOException {
+        JavaApi api = compiled(directory, """
+                package p;
+                public final class All extends p.internal.All {
+                    private All() {}
+                    public void offered() {}
+                    public void wire(p.internal.All part) {}
+                }""", """
+                package p.internal;
+                public class All { public void inherited() {} }""", """
+                package p.internal.deeper;
+                public class All {}""");
+        assertThat(api.typesIn(directory, ".*")).containsExactly("p.All");
+        assertThat(api.describe("p.All")).containsExactly("class", "void inherited()", "void offered()");
+    }
+
+    /** @param sources each declares a type named {@code All} */
+    private static JavaApi compiled(Path directory, String... sources) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
+        for (int i = 0; i < sources.length; i++) {
+            Path folder = Files.createDirectories(directory.resolve("source" + i));
+            arguments.add(Files.writeString(folder.resolve("All.java"), sources[i]).toString());
+        }
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(new String[0])))
                 .isZero();
         return new JavaApi(List.of(directory));
