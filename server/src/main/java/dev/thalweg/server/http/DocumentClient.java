@@ -9,6 +9,13 @@ import dev.thalweg.protocol.Recipients;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.Access;
+import dev.thalweg.server.http.internal.quota.TokenBucket;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.http.internal.rest.LeveeDialect;
+import dev.thalweg.server.http.internal.rest.Refusal;
+import dev.thalweg.server.http.internal.socket.ClientPeer;
+import dev.thalweg.server.http.internal.socket.SocketContext;
+import dev.thalweg.server.http.internal.socket.TokenLifetime;
 import dev.thalweg.server.session.DocumentConnection;
 import dev.thalweg.server.session.Newcomer;
 import dev.thalweg.server.session.Peer;
@@ -105,7 +112,7 @@ public final class DocumentClient {
     /* Returns why a document cannot have an id, or null if it can. */
     private static @Nullable String invalid(String documentId) {
         try {
-            return documentId.equals(StoredDocuments.idFor(documentId)) ? null : "id must not be empty";
+            return documentId.equals(DocumentStorage.idFor(documentId)) ? null : "id must not be empty";
         } catch (ProtocolException e) {
             return e.getMessage();
         }
@@ -115,13 +122,13 @@ public final class DocumentClient {
         ConnectError error;
         try {
             context.stored().createIfMissing(key);
-            LatestSummary summary = context.stored().latest(key);
+            LatestSummary summary = LatestSummary.of(context.stored().store(), key);
             peer.loop().execute(() -> {
                 latest.accept(summary);
                 context.documents().connect(key, arrival);
             });
             return;
-        } catch (RestException e) {
+        } catch (Refusal e) {
             error = new ConnectError(e.status(), String.valueOf(e.getMessage()), RETRY_SECONDS);
         } catch (StoreException | ProtocolException | StagedObjects.ReadFailure e) {
             System.getLogger(DocumentClient.class.getName()).log(System.Logger.Level.ERROR, "cannot open " + key, e);

@@ -1,5 +1,8 @@
 package dev.thalweg.server.http;
 
+import dev.thalweg.server.http.internal.socket.ClientPeer;
+import dev.thalweg.server.http.internal.socket.SocketContext;
+import dev.thalweg.server.http.internal.socket.SocketPeer;
 import dev.thalweg.server.session.Frame;
 import dev.thalweg.server.session.Loop;
 import io.vertx.core.http.ServerWebSocket;
@@ -122,18 +125,18 @@ public final class EndpointSocket {
         }
 
         @Override
-        void authenticated() {
+        public void authenticated() {
             connected = true;
             peer.authenticated();
         }
 
         @Override
-        double silence() {
+        public double silence() {
             return peer.silence();
         }
 
         @Override
-        void close(short status, String reason) {
+        public void close(short status, String reason) {
             peer.close(status, reason);
         }
     }

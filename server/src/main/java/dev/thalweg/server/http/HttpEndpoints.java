@@ -2,6 +2,8 @@ package dev.thalweg.server.http;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
+import dev.thalweg.server.http.internal.rest.Exchange;
+import dev.thalweg.server.http.internal.rest.RestRequest;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;

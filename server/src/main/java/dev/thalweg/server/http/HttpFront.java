@@ -3,6 +3,19 @@ package dev.thalweg.server.http;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.FatalErrors;
+import dev.thalweg.server.http.internal.connection.Connection;
+import dev.thalweg.server.http.internal.connection.Origins;
+import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.BodyReader;
+import dev.thalweg.server.http.internal.rest.Exchange;
+import dev.thalweg.server.http.internal.rest.MemoryNeeded;
+import dev.thalweg.server.http.internal.rest.Refusal;
+import dev.thalweg.server.http.internal.rest.RestAccess;
+import dev.thalweg.server.http.internal.rest.RestRequest;
+import dev.thalweg.server.http.internal.rest.RestResponse;
+import dev.thalweg.server.http.internal.rest.RestRoutes;
+import dev.thalweg.server.http.internal.rest.StaticPages;
+import dev.thalweg.server.http.internal.rest.SyncRoutes;
 import dev.thalweg.server.session.TenantExecutor;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
@@ -181,7 +194,7 @@ final class HttpFront {
     private void pass(Exchange exchange, RestRequest head, HttpEndpoints.Route route) {
         BodyReader.Done done = (tenant, body) -> endpointThreads.execute(() -> attempt(exchange,
                 () -> await(exchange, route.endpoint().respond(route.request(exchange, head, body.toString())),
-                        exchange::respond)));
+                        answer -> exchange.respond(answer.status(), answer.headers(), answer.body()))));
         if (BodyReader.hasBody(exchange.request())) {
             new BodyReader(budgets, exchange, head, null, done).start();
         } else {
@@ -212,7 +225,7 @@ final class HttpFront {
 
     @FunctionalInterface
     private interface Work {
-        void run() throws RestException, ProtocolException, IOException;
+        void run() throws Refusal, ProtocolException, IOException;
     }
 
     /* Handles a request and sends an error response after any exception. */
@@ -221,7 +234,7 @@ final class HttpFront {
             work.run();
         } catch (ProtocolException e) {
             exchange.respond(RestResponse.error(400, String.valueOf(e.getMessage())));
-        } catch (RestException e) {
+        } catch (Refusal e) {
             exchange.respond(e.response());
         } catch (IOException | RuntimeException | Error e) {
             exchange.respond(RestResponse.error(500, "Internal error"));
@@ -257,7 +270,7 @@ final class HttpFront {
     }
 
     private void answer(Exchange exchange, RestRequest request, String tenant, long reserved)
-            throws RestException, ProtocolException, IOException {
+            throws Refusal, ProtocolException, IOException {
         if (sync.answer(request, exchange, task -> workers.execute(tenant, () -> attempt(exchange, task::run)))) {
             return;
         }

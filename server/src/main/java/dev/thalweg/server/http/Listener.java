@@ -8,6 +8,18 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.TokenCheck;
+import dev.thalweg.server.http.internal.connection.Certificates;
+import dev.thalweg.server.http.internal.connection.Connection;
+import dev.thalweg.server.http.internal.connection.Connections;
+import dev.thalweg.server.http.internal.connection.NettyLoop;
+import dev.thalweg.server.http.internal.connection.Origins;
+import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.RestAccess;
+import dev.thalweg.server.http.internal.rest.RestRoutes;
+import dev.thalweg.server.http.internal.rest.StaticPages;
+import dev.thalweg.server.http.internal.rest.SyncRoutes;
+import dev.thalweg.server.http.internal.socket.SocketContext;
+import dev.thalweg.server.http.internal.socket.SyncSocket;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.session.Documents;
@@ -83,7 +95,7 @@ public final class Listener {
         Budgets budgets = new Budgets(limits, options.tenants().several());
         TokenCheck tokens = new TokenCheck(options.tenants(), clock, settings.monitor()::refused);
         socketContext = new SocketContext(options.limits(), budgets, tokens, documents,
-                stored, threads, clock, fatal, new AtomicInteger(),
+                stored.storage(), threads, clock, fatal, new AtomicInteger(),
                 ConcurrentHashMap.newKeySet());
         connections = new Connections(limits, fatal);
         RestAccess access = new RestAccess(tokens);
@@ -91,7 +103,7 @@ public final class Listener {
         int count = limits.getInt(Limit.REQUEST_THREADS);
         sockets = settings.socketEndpoints();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
-                new RestRoutes(store, committer, access, stored),
+                new RestRoutes(store, committer, access, stored.storage()),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()), this::health,
                 new TenantExecutor(threads, count, (int) budgets.part(count)), endpoints, fatal);

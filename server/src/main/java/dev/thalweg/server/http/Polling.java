@@ -2,6 +2,15 @@ package dev.thalweg.server.http;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.http.internal.connection.Connection;
+import dev.thalweg.server.http.internal.rest.BodyReader;
+import dev.thalweg.server.http.internal.rest.Exchange;
+import dev.thalweg.server.http.internal.rest.RestRequest;
+import dev.thalweg.server.http.internal.rest.RestResponse;
+import dev.thalweg.server.http.internal.socket.ClientPeer;
+import dev.thalweg.server.http.internal.socket.PollingPeer;
+import dev.thalweg.server.http.internal.socket.SocketContext;
+import dev.thalweg.server.http.internal.socket.SocketPeer;
 import dev.thalweg.server.session.Loop;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;

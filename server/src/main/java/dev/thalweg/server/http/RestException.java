@@ -1,5 +1,7 @@
 package dev.thalweg.server.http;
 
+import dev.thalweg.server.http.internal.rest.Refusal;
+
 /**
  * Thrown to respond with an error status. It has no stack trace, because the request is invalid and not this program.
  */
@@ -15,18 +17,14 @@ public final class RestException extends Exception {
         this(status, message, 0);
     }
 
-    /** @param retrySeconds after which the client can try again, or 0 */
-    RestException(int status, String message, int retrySeconds) {
+    RestException(Refusal refusal) {
+        this(refusal.status(), String.valueOf(refusal.getMessage()), refusal.retrySeconds());
+    }
+
+    private RestException(int status, String message, int retrySeconds) {
         super(message, null, false, false);
         this.status = status;
         this.retrySeconds = retrySeconds;
-    }
-
-    /** Returns the error as a response. */
-    RestResponse response() {
-        String message = String.valueOf(getMessage());
-        return retrySeconds == 0 ? RestResponse.error(status, message)
-                : RestResponse.busy(status, message, retrySeconds);
     }
 
     /** Returns the seconds after which the client can try again, or 0. */

@@ -1,41 +1,23 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
-import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.ProtocolState;
-import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.SummaryStore;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates service documents and reads them while they may be open. Blocks. */
 public final class StoredDocuments {
-    /*
-     * Maximum length of a response, unless a single message is longer. Clients request the rest, as they do after a
-     * page with the maximum number of messages.
-     */
-    private static final int MAX_CHARACTERS = 16 * 1024 * 1024;
-
-    private static final int MAX_ID = 200;
-    /* A summary that only has a name is found among so many of the last messages. */
-    private static final int RECENT = 1000;
-
-    private final DocumentStore store;
-    private final Writes writes;
-    private final LongSupplier clock;
-    private final RecentMessages recent;
-    private final int page;
+    private final DocumentStorage storage;
 
     /**
      * @param clock returns milliseconds since 1970
@@ -43,11 +25,12 @@ public final class StoredDocuments {
      */
     public StoredDocuments(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
             int page) {
-        this.recent = recent;
-        this.page = page;
-        this.store = store;
-        this.writes = new Writes(committer);
-        this.clock = clock;
+        storage = new DocumentStorage(store, committer, clock, recent, page);
+    }
+
+    /** Returns the implementation, which routes and sockets use. */
+    DocumentStorage storage() {
+        return storage;
     }
 
     /**
@@ -57,30 +40,16 @@ public final class StoredDocuments {
      * @throws ProtocolException if it is not valid
      */
     public static String idFor(String wished) throws ProtocolException {
-        return wished.isEmpty() ? UUID.randomUUID().toString() : checkedId(wished);
-    }
-
-    private static String checkedId(String id) throws ProtocolException {
-        if (id.length() > MAX_ID) {
-            throw new ProtocolException("id of " + id.length() + " characters, the limit is " + MAX_ID);
-        }
-        for (int i = 0; i < id.length(); i++) {
-            char c = id.charAt(i);
-            if (c <= ' ' || c == '/' || c == '\\' || c == '?' || c == '#' || c == '%' || c >= 0x7f) {
-                throw new ProtocolException("id must be printable ASCII without spaces and any of /\\?#%");
-            }
-        }
-        return id;
-    }
-
-    /** Returns milliseconds since 1970. */
-    double now() {
-        return clock.getAsLong();
+        return DocumentStorage.idFor(wished);
     }
 
     /** Throws if the quota of a tenant does not permit another document. */
     public void requireQuota(String tenantId) throws RestException {
-        writes.requireQuota(tenantId, true);
+        try {
+            storage.requireQuota(tenantId);
+        } catch (Refusal e) {
+            throw new RestException(e);
+        }
     }
 
     /**
@@ -91,60 +60,11 @@ public final class StoredDocuments {
      */
     public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state)
             throws RestException, ProtocolException, StoreException {
-        requireMissing(key);
-        double now = now();
-        StagedObjects objects = new StagedObjects(store, key);
-        Scribe scribe = Scribe.create(new SummaryStore(objects), key.documentId(), summary, state, now);
         try {
-            writes.make(new StoreWrite.Create(key, objects.objects(), scribe.latest(), now));
-        } catch (StoreException e) {
-            requireMissing(key);
-            throw e;
+            storage.create(key, summary, state);
+        } catch (Refusal e) {
+            throw new RestException(e);
         }
-    }
-
-    private void requireMissing(DocumentKey key) throws RestException, StoreException {
-        if (store.header(key) != null) {
-            throw new RestException(409, "Document " + key.documentId() + " exists already");
-        }
-    }
-
-    /** Creates an empty document unless it exists. */
-    void createIfMissing(DocumentKey key) throws RestException, ProtocolException, StoreException {
-        if (store.header(key) == null) {
-            requireQuota(key.tenantId());
-            try {
-                create(key, SummaryNode.Tree.EMPTY, ProtocolState.initial());
-            } catch (RestException e) {
-                if (store.header(key) == null) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    /** Returns the latest summary, or null if there was none yet. */
-    @Nullable
-    LatestSummary latest(DocumentKey key) throws ProtocolException, StoreException {
-        Scribe scribe = Scribe.open(new SummaryStore(new StagedObjects(store, key)), key.documentId());
-        DocumentStore.Header header = store.header(key);
-        if (scribe == null || header == null) {
-            return null;
-        }
-        int last = scribe.summarySequenceNumber();
-        LatestSummary latest = last == 0 ? null : new LatestSummary(scribe.latest(), last);
-        int after = Math.max(last, header.headSequenceNumber() - RECENT);
-        for (LoggedMessage message : store.quorumMessages(key, after, Integer.MAX_VALUE)) {
-            NamedSummary named = NamedSummary.of(message);
-            latest = named == null ? latest : new LatestSummary(named.handle(), message.sequenceNumber());
-        }
-        return latest;
-    }
-
-    /** Returns a page of sequenced messages; both ends are exclusive. */
-    List<LoggedMessage> messages(DocumentKey key, int after, int before) throws StoreException {
-        List<LoggedMessage> messages = recent.after(key, after, before, page, MAX_CHARACTERS);
-        return messages.isEmpty() ? store.page(key, after, before, page, MAX_CHARACTERS) : messages;
     }
 
     /**
@@ -153,22 +73,11 @@ public final class StoredDocuments {
      * @throws RestException if there is no such document, or if they have been deleted
      */
     public List<LoggedMessage> history(DocumentKey key, int after, int before) throws RestException, StoreException {
-        List<LoggedMessage> messages = messages(key, after, before);
-        if (!messages.isEmpty() && messages.get(0).sequenceNumber() == after + 1) {
-            return messages;
+        try {
+            return storage.history(key, after, before);
+        } catch (Refusal e) {
+            throw new RestException(e);
         }
-        int head = existing(key).headSequenceNumber();
-        if (messages.isEmpty() && head > after) {
-            // They may have been written since the first attempt.
-            messages = messages(key, after, before);
-        }
-        int first = messages.isEmpty() ? Math.min(before, head + 1) : messages.get(0).sequenceNumber();
-        if (after >= 0 && first > after + 1) {
-            // Fluid's and Thalweg's clients then load the latest summary instead of repeating the request.
-            throw new RestException(410, "The operations " + (after + 1) + " to " + (first - 1)
-                    + " have been deleted, because a summary contains them: load the document again");
-        }
-        return messages;
     }
 
     /**
@@ -177,11 +86,11 @@ public final class StoredDocuments {
      * @throws RestException if there is none
      */
     public DocumentStore.Header existing(DocumentKey key) throws RestException, StoreException {
-        DocumentStore.Header header = store.header(key);
-        if (header == null) {
-            throw new RestException(404, "No such document: " + key.documentId());
+        try {
+            return storage.existing(key);
+        } catch (Refusal e) {
+            throw new RestException(e);
         }
-        return header;
     }
 
     /**
@@ -192,23 +101,19 @@ public final class StoredDocuments {
      */
     public String upload(DocumentKey key, SummaryNode.Tree tree, @Nullable String parent)
             throws RestException, ProtocolException, StoreException {
-        requireSpace(key);
-        StagedObjects staged = new StagedObjects(store, key);
-        String id = new SummaryStore(staged).write(tree, parent);
-        writes.make(new StoreWrite.Put(key, staged.objects()));
-        return id;
-    }
-
-    private void requireSpace(DocumentKey key) throws RestException, StoreException {
-        existing(key);
-        writes.requireQuota(key.tenantId(), false);
+        try {
+            return storage.upload(key, tree, parent);
+        } catch (Refusal e) {
+            throw new RestException(e);
+        }
     }
 
     /** Stores an attachment and returns its id. */
     public String attach(DocumentKey key, byte[] bytes) throws RestException, StoreException {
-        requireSpace(key);
-        GitBlob blob = new GitBlob(bytes);
-        writes.make(new StoreWrite.Put(key, List.of(blob)));
-        return blob.id();
+        try {
+            return storage.attach(key, bytes);
+        } catch (Refusal e) {
+            throw new RestException(e);
+        }
     }
 }

@@ -1,0 +1,39 @@
+package dev.thalweg.server.http.internal.quota;
+
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.ResourceLimits;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/** Limits the messages per second of all clients of a tenant together. Thread-safe. */
+public final class TenantRates {
+    private final ResourceLimits limits;
+    private final ConcurrentMap<String, TokenBucket> buckets = new ConcurrentHashMap<>();
+
+    TenantRates(ResourceLimits limits) {
+        this.limits = limits;
+    }
+
+    /** Returns 0 if a client may send a number of messages, or otherwise the seconds after which it can try again. */
+    public double take(String tenantId, int count) {
+        long rate = limits.get(Limit.TENANT_RATE, tenantId);
+        if (rate >= Integer.MAX_VALUE) {
+            return 0;
+        }
+        TokenBucket bucket = buckets.computeIfAbsent(tenantId,
+                absent -> new TokenBucket((int) rate, (int) Math.min(Integer.MAX_VALUE, 2 * rate), now()));
+        synchronized (bucket) {
+            return bucket.takeOrOwe(count, now()) ? 0 : bucket.retryAfterSeconds(1);
+        }
+    }
+
+    /** Returns the reason for rejecting messages. */
+    public String reason(String tenantId) {
+        return "The clients of tenant '" + tenantId + "' send too many messages: its quota is "
+                + limits.get(Limit.TENANT_RATE, tenantId) + " per second";
+    }
+
+    private static double now() {
+        return System.nanoTime() / 1e6;
+    }
+}

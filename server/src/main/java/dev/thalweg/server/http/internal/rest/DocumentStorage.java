@@ -1,0 +1,199 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.session.Committer;
+import dev.thalweg.server.session.RecentMessages;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StagedObjects;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.storage.GitBlob;
+import dev.thalweg.storage.ProtocolState;
+import dev.thalweg.storage.Scribe;
+import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.SummaryStore;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates service documents and reads them while they may be open. Blocks. */
+public final class DocumentStorage {
+    /*
+     * Maximum length of a response, unless a single message is longer. Clients request the rest, as they do after a
+     * page with the maximum number of messages.
+     */
+    private static final int MAX_CHARACTERS = 16 * 1024 * 1024;
+
+    private static final int MAX_ID = 200;
+
+    private final DocumentStore store;
+    private final Writes writes;
+    private final LongSupplier clock;
+    private final RecentMessages recent;
+    private final int page;
+
+    /**
+     * @param clock returns milliseconds since 1970
+     * @param page maximum number of messages in one response
+     */
+    public DocumentStorage(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
+            int page) {
+        this.recent = recent;
+        this.page = page;
+        this.store = store;
+        this.writes = new Writes(committer);
+        this.clock = clock;
+    }
+
+    /**
+     * Returns the id of a new document.
+     *
+     * @param wished empty for a random one
+     * @throws ProtocolException if it is not valid
+     */
+    public static String idFor(String wished) throws ProtocolException {
+        return wished.isEmpty() ? UUID.randomUUID().toString() : checkedId(wished);
+    }
+
+    private static String checkedId(String id) throws ProtocolException {
+        if (id.length() > MAX_ID) {
+            throw new ProtocolException("id of " + id.length() + " characters, the limit is " + MAX_ID);
+        }
+        for (int i = 0; i < id.length(); i++) {
+            char c = id.charAt(i);
+            if (c <= ' ' || c == '/' || c == '\\' || c == '?' || c == '#' || c == '%' || c >= 0x7f) {
+                throw new ProtocolException("id must be printable ASCII without spaces and any of /\\?#%");
+            }
+        }
+        return id;
+    }
+
+    /** Returns milliseconds since 1970. */
+    public double now() {
+        return clock.getAsLong();
+    }
+
+    /** Throws if the quota of a tenant does not permit another document. */
+    public void requireQuota(String tenantId) throws Refusal {
+        writes.requireQuota(tenantId, true);
+    }
+
+    /**
+     * Creates a document.
+     *
+     * @param summary its content
+     * @throws Refusal if it exists
+     */
+    public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state)
+            throws Refusal, ProtocolException, StoreException {
+        requireMissing(key);
+        double now = now();
+        StagedObjects objects = new StagedObjects(store, key);
+        Scribe scribe = Scribe.create(new SummaryStore(objects), key.documentId(), summary, state, now);
+        try {
+            writes.make(new StoreWrite.Create(key, objects.objects(), scribe.latest(), now));
+        } catch (StoreException e) {
+            requireMissing(key);
+            throw e;
+        }
+    }
+
+    private void requireMissing(DocumentKey key) throws Refusal, StoreException {
+        if (store.header(key) != null) {
+            throw new Refusal(409, "Document " + key.documentId() + " exists already");
+        }
+    }
+
+    /** Creates an empty document unless it exists. */
+    public void createIfMissing(DocumentKey key) throws Refusal, ProtocolException, StoreException {
+        if (store.header(key) == null) {
+            requireQuota(key.tenantId());
+            try {
+                create(key, SummaryNode.Tree.EMPTY, ProtocolState.initial());
+            } catch (Refusal e) {
+                if (store.header(key) == null) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns the store, for reading. */
+    public DocumentStore store() {
+        return store;
+    }
+
+    /** Returns a page of sequenced messages; both ends are exclusive. */
+    public List<LoggedMessage> messages(DocumentKey key, int after, int before) throws StoreException {
+        List<LoggedMessage> messages = recent.after(key, after, before, page, MAX_CHARACTERS);
+        return messages.isEmpty() ? store.page(key, after, before, page, MAX_CHARACTERS) : messages;
+    }
+
+    /**
+     * Returns the first messages of a range; both ends are exclusive.
+     *
+     * @throws Refusal if there is no such document, or if they have been deleted
+     */
+    public List<LoggedMessage> history(DocumentKey key, int after, int before) throws Refusal, StoreException {
+        List<LoggedMessage> messages = messages(key, after, before);
+        if (!messages.isEmpty() && messages.get(0).sequenceNumber() == after + 1) {
+            return messages;
+        }
+        int head = existing(key).headSequenceNumber();
+        if (messages.isEmpty() && head > after) {
+            // They may have been written since the first attempt.
+            messages = messages(key, after, before);
+        }
+        int first = messages.isEmpty() ? Math.min(before, head + 1) : messages.get(0).sequenceNumber();
+        if (after >= 0 && first > after + 1) {
+            // Fluid's and Thalweg's clients then load the latest summary instead of repeating the request.
+            throw new Refusal(410, "The operations " + (after + 1) + " to " + (first - 1)
+                    + " have been deleted, because a summary contains them: load the document again");
+        }
+        return messages;
+    }
+
+    /**
+     * Returns the properties of a document.
+     *
+     * @throws Refusal if there is none
+     */
+    public DocumentStore.Header existing(DocumentKey key) throws Refusal, StoreException {
+        DocumentStore.Header header = store.header(key);
+        if (header == null) {
+            throw new Refusal(404, "No such document: " + key.documentId());
+        }
+        return header;
+    }
+
+    /**
+     * Stores a summary, which becomes the latest when the service accepts a summarize message with it.
+     *
+     * @param parent the commit that handles in the tree refer to, or null if there are none
+     * @return the id of its tree
+     */
+    public String upload(DocumentKey key, SummaryNode.Tree tree, @Nullable String parent)
+            throws Refusal, ProtocolException, StoreException {
+        requireSpace(key);
+        StagedObjects staged = new StagedObjects(store, key);
+        String id = new SummaryStore(staged).write(tree, parent);
+        writes.make(new StoreWrite.Put(key, staged.objects()));
+        return id;
+    }
+
+    private void requireSpace(DocumentKey key) throws Refusal, StoreException {
+        existing(key);
+        writes.requireQuota(key.tenantId(), false);
+    }
+
+    /** Stores an attachment and returns its id. */
+    public String attach(DocumentKey key, byte[] bytes) throws Refusal, StoreException {
+        requireSpace(key);
+        GitBlob blob = new GitBlob(bytes);
+        writes.make(new StoreWrite.Put(key, List.of(blob)));
+        return blob.id();
+    }
+}

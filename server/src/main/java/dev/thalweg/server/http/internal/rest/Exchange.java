@@ -1,0 +1,311 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.http.internal.connection.Connection;
+import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.quota.Quota;
+import dev.thalweg.server.session.TenantExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One HTTP request, from its header to the end of its response. Only the first response is sent; later ones, for
+ * example after a timeout, are ignored. Its parts of shared limits are released at the end.
+ */
+public final class Exchange {
+    public static final String TOO_MANY = "Too many requests at the same time";
+
+    private static final String JSON = "application/json; charset=utf-8";
+    /* Smaller responses are sent regardless of the amount that is waiting. */
+    private static final int SMALL = 64 * 1024;
+    private static final int RETRY_SECONDS = 5;
+
+    private final Budgets budgets;
+    private final HttpServerRequest request;
+    private final Connection connection;
+    private final @Nullable String origin;
+    private final AtomicBoolean answered = new AtomicBoolean();
+    private final List<Runnable> releases = new ArrayList<>();
+    private volatile @Nullable String tenant;
+    private final AtomicLong held = new AtomicLong();
+    private boolean over;
+
+    /** @param origin value of {@code access-control-allow-origin}, or null for none */
+    public Exchange(Budgets budgets, HttpServerRequest request, Connection connection, @Nullable String origin) {
+        this.budgets = budgets;
+        this.request = request;
+        this.connection = connection;
+        this.origin = origin;
+    }
+
+    public HttpServerRequest request() {
+        return request;
+    }
+
+    public Connection connection() {
+        return connection;
+    }
+
+    /**
+     * Registers a resource to release when the response has been sent.
+     *
+     * @param release releases it
+     */
+    public void hold(Runnable release) {
+        boolean late;
+        synchronized (releases) {
+            late = over;
+            if (!late) {
+                releases.add(release);
+            }
+        }
+        if (late) {
+            release.run();
+        }
+    }
+
+    /**
+     * Called when the request has a valid token. Its connection and memory count for the tenant from now on.
+     *
+     * @return whether the tenant may have another request
+     */
+    public boolean admit(String owner) {
+        if (!budgets.requests().take(owner, 1)) {
+            return false;
+        }
+        tenant = owner;
+        connection.authenticated();
+        hold(() -> {
+            budgets.requests().release(owner, 1);
+            connection.anonymous();
+        });
+        return true;
+    }
+
+    /**
+     * Reserves memory until the response has been sent.
+     *
+     * @return whether there is enough
+     */
+    public boolean take(long bytes) {
+        String owner = tenant;
+        Quota memory = owner == null ? budgets.anonymousMemory() : budgets.memory();
+        String name = owner == null ? TenantExecutor.ANONYMOUS : owner;
+        boolean taken = memory.take(name, bytes);
+        if (taken) {
+            held.addAndGet(bytes);
+            hold(() -> memory.release(name, bytes));
+        }
+        return taken;
+    }
+
+    /**
+     * Reserves memory until the response has been sent, as soon as there is enough.
+     *
+     * @param late called if that takes too long
+     */
+    public void reserve(long bytes, Runnable then, Runnable late) {
+        String owner = tenant;
+        if (owner == null) {
+            (take(bytes) ? then : late).run();
+            return;
+        }
+        AtomicReference<Quota.@Nullable Withdrawal> waiting = new AtomicReference<>();
+        waiting.set(budgets.memory().await(owner, bytes, () -> {
+            held.addAndGet(bytes);
+            hold(() -> budgets.memory().release(owner, bytes));
+            then.run();
+        }));
+        hold(connection.loop().after(budgets.limits().get(Limit.MEMORY_WAIT_TIME), () -> {
+            Quota.Withdrawal withdrawal = waiting.get();
+            if (withdrawal != null && withdrawal.withdraw()) {
+                late.run();
+            }
+        })::cancel);
+    }
+
+    /** Returns the response to a request that exceeds a shared limit. */
+    public static RestResponse busy(String reason) {
+        return RestResponse.busy(503, reason + "; try again in " + RETRY_SECONDS + " s", RETRY_SECONDS);
+    }
+
+    /** Sends the response. It can be called on any thread. */
+    public void respond(RestResponse answer) {
+        if (!reserveResponse(answer.body())) {
+            return;
+        }
+        if (answered.compareAndSet(false, true)) {
+            Buffer body = Buffer.buffer(answer.body());
+            connection.loop().run(() -> send(answer, body));
+        }
+    }
+
+    /** Sends the response of an endpoint. It can be called on any thread. */
+    public void respond(int status, Map<String, List<String>> headers, String text) {
+        if (reserveResponse(text) && answered.compareAndSet(false, true)) {
+            Buffer body = text.isEmpty() ? null : Buffer.buffer(text);
+            connection.loop().run(() -> {
+                HttpServerResponse response = response().putHeader("cache-control", "no-store");
+                if (body != null) {
+                    response.putHeader("content-type", JSON);
+                }
+                headers.forEach(response::putHeader);
+                end(status, body);
+            });
+        }
+    }
+
+    /* Reserves memory for a large response, or rejects the request. */
+    private boolean reserveResponse(String body) {
+        if (body.length() <= Math.max(SMALL, held.get()) || take(body.length())) {
+            return true;
+        }
+        respond(busy("Too many large responses are waiting to be read"));
+        return false;
+    }
+
+    /** Sends plain text that must not be cached. It can be called on any thread. */
+    public void respond(int status, Buffer text) {
+        if (answered.compareAndSet(false, true)) {
+            connection.loop().run(() -> {
+                response().putHeader("cache-control", "no-store")
+                        .putHeader("content-type", "text/plain; charset=utf-8");
+                end(status, text);
+            });
+        }
+    }
+
+    /** Sends a page. It can be called on any thread. */
+    public void respond(StaticPages.Page page) {
+        if (answered.compareAndSet(false, true)) {
+            connection.loop().run(() -> send(page));
+        }
+    }
+
+    /** Sends a response before the complete body has arrived. The client is expected to close the connection. */
+    public void reject(RestResponse answer) {
+        if (answered.compareAndSet(false, true)) {
+            connection.loop().run(() -> {
+                if (!request.isEnded()) {
+                    // The rest of the body is read and ignored: closing the connection now could lose the response.
+                    request.handler(part -> {
+                    });
+                    request.endHandler(end -> connection.expectClose());
+                    request.resume();
+                }
+                if (request.version() != HttpVersion.HTTP_2) {
+                    request.response().putHeader("connection", "close");
+                }
+                send(answer, Buffer.buffer(answer.body()));
+            });
+        }
+    }
+
+    /** Releases everything without a response, because the client has disconnected. */
+    public void abandon() {
+        if (answered.compareAndSet(false, true)) {
+            finish();
+        }
+    }
+
+    private void send(RestResponse answer, Buffer body) {
+        HttpServerResponse response = response();
+        if (answer.retry() > 0) {
+            response.putHeader("retry-after", String.valueOf(answer.retry()));
+        }
+        if (answer.tag() == null) {
+            response.putHeader("cache-control", "no-store");
+        } else {
+            String tag = "\"" + answer.tag() + "\"";
+            response.putHeader("cache-control", "private, max-age=31536000, immutable").putHeader("etag", tag);
+            if (has(tag)) {
+                end(304, null);
+                return;
+            }
+        }
+        response.putHeader("content-type", JSON);
+        end(answer.status(), body);
+    }
+
+    private void send(StaticPages.Page page) {
+        response().putHeader("cache-control", "no-cache").putHeader("etag", page.tag());
+        if (has(page.tag())) {
+            end(304, null);
+            return;
+        }
+        request.response().putHeader("content-type", page.type());
+        end(200, page.bytes());
+    }
+
+    /** Sends a response with a status and the headers set so far. Called on the connection's loop. */
+    public void end(int status) {
+        if (answered.compareAndSet(false, true)) {
+            response();
+            end(status, null);
+        }
+    }
+
+    /** Returns the response with the common headers. */
+    public HttpServerResponse response() {
+        HttpServerResponse response = request.response();
+        if (origin != null) {
+            response.putHeader("access-control-allow-origin", origin);
+            if (!origin.equals("*")) {
+                response.putHeader("vary", "origin");
+            }
+        }
+        return response.putHeader("x-content-type-options", "nosniff");
+    }
+
+    private void end(int status, @Nullable Buffer body) {
+        HttpServerResponse response = request.response();
+        if (response.closed() || response.ended()) {
+            finish();
+            return;
+        }
+        connection.expectReading();
+        boolean closing = "close".equals(response.headers().get("connection"));
+        response.setStatusCode(status);
+        if (body != null && request.method().equals(HttpMethod.HEAD)) {
+            response.putHeader("content-length", String.valueOf(body.length()));
+        }
+        (body == null || request.method().equals(HttpMethod.HEAD) ? response.end() : response.end(body))
+                .onComplete(sent -> {
+                    if (request.version() == HttpVersion.HTTP_2 && !request.isEnded()) {
+                        // Tells the client to stop sending the rest of the body.
+                        response.reset(0);
+                    }
+                    if (closing) {
+                        connection.expectClose();
+                    } else {
+                        connection.expectRequest();
+                    }
+                    finish();
+                });
+    }
+
+    private void finish() {
+        List<Runnable> all;
+        synchronized (releases) {
+            over = true;
+            all = List.copyOf(releases);
+            releases.clear();
+        }
+        all.forEach(Runnable::run);
+    }
+
+    private boolean has(String tag) {
+        String known = request.getHeader("if-none-match");
+        return known != null && known.contains(tag);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.bytes.Utf8;
+import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.Access;
+import dev.thalweg.server.auth.TokenCheck;
+import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.auth.TokenValidation;
+import java.util.Base64;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and checks the token of a request. Fluid's drivers send it as {@code Basic <token>} to the orderer and as
+ * {@code Basic base64(tenant:token)} to the storage; {@code Bearer <token>} is accepted, too.
+ */
+public final class RestAccess {
+    private final TokenCheck tokens;
+
+    public RestAccess(TokenCheck tokens) {
+        this.tokens = tokens;
+    }
+
+    /** Returns the claims of a valid token for any document. */
+    TokenClaims forAny(RestRequest request) throws Refusal {
+        return granted(tokens.forAny(requiredToken(request)));
+    }
+
+    /** Returns the claims of a valid token for a tenant. */
+    TokenClaims forTenant(RestRequest request, String tenantId) throws Refusal {
+        Access access = tokens.forTenant(requiredToken(request), tenantId);
+        if (LeveeDialect.of(request) && access instanceof Access.Denied denied && denied.code() == 403
+                && tokens.validate(token(request), tenantId,
+                        null) instanceof TokenValidation.Invalid(TokenError.WrongTenant wrong)) {
+            // Levee verifies the signature with the key of the requested tenant, so this is an invalid token.
+            throw new Refusal(401, "Invalid token signature: the token is for the tenant " + wrong.tenantId());
+        }
+        return granted(access);
+    }
+
+    /** Returns the claims of a valid token for a document. */
+    TokenClaims forDocument(RestRequest request, String tenantId, String documentId) throws Refusal {
+        forTenant(request, tenantId);
+        return granted(tokens.forDocument(requiredToken(request), tenantId, documentId));
+    }
+
+    /** Returns a token that proves to other services who has created a document. */
+    String creationToken(TokenClaims creator, String documentId) {
+        return tokens.creationToken(creator, documentId);
+    }
+
+    /** Returns the tenant of a valid token, or null. The route rejects an invalid one. */
+    public @Nullable String tenant(RestRequest request) {
+        return tokens.validate(token(request), null, null) instanceof TokenValidation.Valid valid
+                ? valid.claims().tenantId()
+                : null;
+    }
+
+    /*
+     * Returns the token. A request without one gets the status 401, unlike a WebSocket, which gets 403: 401 makes
+     * clients fetch a token.
+     */
+    private static String requiredToken(RestRequest request) throws Refusal {
+        String token = token(request);
+        if (token == null || token.isEmpty()) {
+            throw new Refusal(401, "Must provide an authorization token");
+        }
+        return token;
+    }
+
+    private static TokenClaims granted(Access access) throws Refusal {
+        return switch (access) {
+            case Access.Granted granted -> granted.claims();
+            case Access.Denied denied -> throw new Refusal(denied.code(), denied.message());
+        };
+    }
+
+    private static @Nullable String token(RestRequest request) {
+        String header = request.header("authorization");
+        int space = header == null ? -1 : header.indexOf(' ');
+        if (header == null || space < 0) {
+            return null;
+        }
+        String credentials = header.substring(space + 1).strip();
+        return switch (header.substring(0, space).toLowerCase(Locale.ROOT)) {
+            case "bearer" -> credentials;
+            // A token contains dots, which base64 does not.
+            case "basic" -> credentials.indexOf('.') >= 0 ? credentials : password(credentials);
+            default -> null;
+        };
+    }
+
+    private static String password(String base64) {
+        try {
+            // The id of a tenant may contain a colon, a token does not.
+            String pair = Utf8.decode(Base64.getDecoder().decode(base64));
+            return pair.substring(pair.lastIndexOf(':') + 1);
+        } catch (IllegalArgumentException e) {
+            return base64;
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.thalweg.server.http.internal.socket;
+
+import dev.thalweg.server.FatalErrors;
+import dev.thalweg.server.ServerLimits;
+import dev.thalweg.server.auth.TokenCheck;
+import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.session.DocumentHost;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/**
+ * The components that all WebSockets of a service share.
+ *
+ * @param threads threads that may block
+ * @param clock returns milliseconds since 1970
+ * @param open number of WebSockets, including those without a valid token
+ * @param listeners the open WebSockets for local-first documents
+ */
+public record SocketContext(ServerLimits limits, Budgets budgets, TokenCheck tokens, DocumentHost documents,
+        DocumentStorage stored, Executor threads, LongSupplier clock, FatalErrors fatal, AtomicInteger open,
+        Set<SyncSocket> listeners) {
+    /** Runs a task on a thread that may block, and logs an unexpected exception. */
+    public void block(Runnable task) {
+        threads.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                if (!fatal.check(e)) {
+                    System.getLogger(SocketContext.class.getName()).log(System.Logger.Level.ERROR,
+                            "A request of a WebSocket failed", e);
+                }
+            }
+        });
+    }
+
+    /**
+     * Counts a new WebSocket of a tenant.
+     *
+     * @return false if the limit has been reached
+     */
+    public boolean enter(String tenant) {
+        return budgets.sockets().take(tenant, 1);
+    }
+
+    /** Counts a closed WebSocket. */
+    public void leave(String tenant) {
+        budgets.sockets().release(tenant, 1);
+    }
+
+    /** Returns the reason for rejecting a WebSocket above the limit. */
+    public String full(String tenant) {
+        return "Too many connections: the limit is " + budgets.sockets().of(tenant);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.thalweg.server.http.internal.socket;
+
+import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.ServerLimits;
+import dev.thalweg.server.auth.Access;
+import dev.thalweg.server.http.internal.connection.Connection;
+import dev.thalweg.server.http.internal.quota.TokenBucket;
+import dev.thalweg.server.session.Frame;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.sync.SyncHost;
+import dev.thalweg.server.sync.SyncService;
+import dev.thalweg.server.sync.SyncSubscription;
+import dev.thalweg.sync.Heartbeat;
+import dev.thalweg.sync.HubMessages;
+import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.SyncSession;
+import io.vertx.core.http.ServerWebSocket;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A WebSocket at {@code /ws?peer_id=…}. Its first message, {@code {"type":"join","token","kind"}}, subscribes to a
+ * document. Used on its loop.
+ */
+public final class SyncSocket {
+    private static final short TOO_MUCH = 1008;
+    private static final short UNSUPPORTED = 1003;
+    private static final short BROKEN = 1007;
+    private static final short TRY_AGAIN_LATER = 1013;
+    private static final int INVALID = 400;
+    private static final int MAX_PEER = 200;
+    /* A token has at most 16 KiB. */
+    private static final int LONGEST_JOIN = 20 * 1024;
+
+    private final SocketContext context;
+    private final SyncHost host;
+    private final LongSupplier clock;
+    private final SocketPeer peer;
+    private final String name;
+    private final TokenBucket bucket;
+    private final Connection connection;
+    private @Nullable String tenant;
+    private @Nullable TokenLifetime lifetime;
+    private boolean joining;
+    private boolean closed;
+    private boolean writes;
+    private @Nullable SyncHeartbeat heartbeat;
+    private @Nullable SyncSubscription subscription;
+    private boolean slow;
+
+    public SyncSocket(SocketContext context, SyncHost host, LongSupplier clock, ServerWebSocket socket, String name) {
+        this.context = context;
+        this.host = host;
+        this.clock = clock;
+        this.name = name;
+        ServerLimits limits = context.limits();
+        peer = new SocketPeer(socket, limits.maxQueuedBytes(),
+                context.budgets().limits().getInt(Limit.SLOW_READER_TIME), context.fatal(), this::end);
+        bucket = new TokenBucket(limits.messagesPerSecond(), limits.messageBurst(), now());
+        connection = Connection.of(socket);
+        connection.expectNothing();
+        connection.onEviction(() -> peer.close(TRY_AGAIN_LATER, "Too many connections without a token"));
+        socket.textMessageHandler(this::received);
+        socket.binaryMessageHandler(bytes -> peer.close(TOO_MUCH, "Binary frames are not supported"));
+        socket.exceptionHandler(failure -> {
+            context.fatal().check(failure);
+            peer.close(TOO_MUCH, String.valueOf(failure.getMessage()));
+        });
+        context.open().incrementAndGet();
+        context.listeners().add(this);
+        socket.closeHandler(nothing -> {
+            context.listeners().remove(this);
+            context.open().decrementAndGet();
+            peer.loop().execute(this::end);
+        });
+        if (name.isEmpty() || name.length() > MAX_PEER) {
+            peer.close(TOO_MUCH, "peer_id must have 1 to " + MAX_PEER + " characters");
+            return;
+        }
+        peer.after(limits.connectMillis(), () -> {
+            if (!joining) {
+                peer.close(TOO_MUCH, "No document was requested within " + limits.connectMillis() + " ms");
+            }
+        });
+    }
+
+    /**
+     * Closes the connection so that the client reconnects, possibly to another service. It can be called on any
+     * thread.
+     */
+    public void redirect(String reason) {
+        close(TRY_AGAIN_LATER, reason);
+    }
+
+    private double now() {
+        return (double) clock.getAsLong();
+    }
+
+    private void received(String text) {
+        if (closed) {
+            return;
+        }
+        if (!bucket.take(1, now())) {
+            peer.close(TOO_MUCH,
+                    "Too many messages: the limit is " + context.limits().messagesPerSecond() + " per second");
+        } else if (!joining) {
+            join(text);
+        } else if (lifetime != null && lifetime.renewing() && renew(lifetime, text)) {
+            // It was the response to the request for a new token.
+        } else if (!writes) {
+            peer.close((short) SyncSession.READ_ONLY, "Token missing required scope: " + Scopes.WRITE);
+        } else if (tenant != null && context.budgets().rates().take(tenant, 1) > 0) {
+            peer.close(TRY_AGAIN_LATER, context.budgets().rates().reason(tenant));
+        } else if (subscription != null) {
+            subscription.received(text, now());
+        }
+    }
+
+    private void join(String text) {
+        HubMessages.Join join;
+        boolean renews;
+        try {
+            JsonValue message = JsonValue.parse(text);
+            join = HubMessages.readJoin(message);
+            renews = HubMessages.renews(message);
+            heartbeat = new SyncHeartbeat(peer, clock, Heartbeat.isAskedFor(message));
+        } catch (ProtocolException e) {
+            peer.close(BROKEN, String.valueOf(e.getMessage()));
+            return;
+        }
+        joining = true;
+        switch (context.tokens().forAny(join.token())) {
+            case Access.Denied denied -> peer.close(SyncSession.closingCode(denied.code(), denied.canRetry()),
+                    denied.message());
+            case Access.Granted granted -> join(granted.claims(), join.kind(), renews);
+        }
+    }
+
+    private void join(TokenClaims claims, @Nullable DocumentKind kind, boolean renews) {
+        if (claims.documentId().isEmpty()) {
+            peer.close((short) SyncSession.READ_ONLY, "Token names no document");
+            return;
+        }
+        DocumentKey key = new DocumentKey(claims.tenantId(), claims.documentId());
+        try {
+            SyncService.stream(key);
+        } catch (IllegalArgumentException e) {
+            peer.close(UNSUPPORTED, "The document cannot be stored: " + e.getMessage());
+            return;
+        }
+        if (!context.enter(claims.tenantId())) {
+            peer.close(TRY_AGAIN_LATER, context.full(claims.tenantId()));
+            return;
+        }
+        tenant = claims.tenantId();
+        connection.authenticated();
+        writes = claims.allows(Scopes.WRITE);
+        lifetime = new TokenLifetime(peer.loop(), context.clock(), claims, seconds -> {
+            if (renews) {
+                peer.send(HubMessages.tokenExpiring(seconds).toJson());
+            }
+        }, () -> peer.close((short) SyncSession.TOKEN_REJECTED, "Token has expired"));
+        SyncSubscription joined = host.join(key, name, kind, new SyncHub.Listener() {
+            @Override
+            public void told(String text) {
+                Frame frame = SharedFrames.of(text);
+                peer.loop().execute(() -> send(frame));
+            }
+
+            @Override
+            public void closed(Failure why) {
+                close(why.retryable() ? TRY_AGAIN_LATER : why.code() == INVALID ? BROKEN : UNSUPPORTED, why.message());
+            }
+        });
+        subscription = joined;
+        peer.onCongestion(begun -> {
+            if (begun != slow && !closed) {
+                slow = begun;
+                joined.slow(begun);
+            }
+        });
+    }
+
+    private boolean renew(TokenLifetime renewal, String text) {
+        if (text.length() > LONGEST_JOIN || !text.contains("\"join\"")) {
+            return false;
+        }
+        try {
+            JsonValue message = JsonValue.parse(text);
+            if (!HubMessages.renews(message)) {
+                return false;
+            }
+            // After an invalid token the client may send another one until the old one expires.
+            if (context.tokens().forAny(HubMessages.readJoin(message).token()) instanceof Access.Granted granted) {
+                renewal.renew(granted.claims());
+            }
+            return true;
+        } catch (ProtocolException e) {
+            return false;
+        }
+    }
+
+    private void send(Frame frame) {
+        SyncHeartbeat present = heartbeat;
+        if (present != null && !closed) {
+            present.send(frame);
+        }
+    }
+
+    /* Called on any thread. */
+    private void close(short status, String reason) {
+        peer.loop().execute(() -> peer.close(status, reason));
+    }
+
+    private void end() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        if (subscription != null) {
+            if (slow) {
+                subscription.slow(false);
+            }
+            subscription.leave();
+        }
+        if (lifetime != null) {
+            lifetime.end();
+        }
+        if (tenant != null) {
+            context.leave(tenant);
+        }
+        if (heartbeat != null) {
+            heartbeat.end();
+        }
+    }
+}

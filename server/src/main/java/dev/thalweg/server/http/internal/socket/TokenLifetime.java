@@ -1,0 +1,104 @@
+package dev.thalweg.server.http.internal.socket;
+
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.session.Loop;
+import java.util.function.DoubleConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes a connection when its token expires. Before that, it asks the client for a new token. Used on the connection's
+ * loop.
+ */
+public final class TokenLifetime {
+    /* A minute is sufficient to fetch a token. A token with a shorter lifetime is renewed in the second half of it. */
+    private static final double NOTICE_MILLIS = 60_000;
+    private static final long LONGEST_TIMER = 3_600_000;
+
+    private final Loop loop;
+    private final LongSupplier clock;
+    private final DoubleConsumer renew;
+    private final Runnable expired;
+    private TokenClaims claims;
+    private double notice;
+    private boolean noticed;
+    private boolean over;
+    private @Nullable Subscription timer;
+
+    /**
+     * @param clock returns milliseconds since 1970
+     * @param renew asks the client for a new token; receives the remaining seconds
+     * @param expired closes the connection
+     */
+    public TokenLifetime(Loop loop, LongSupplier clock, TokenClaims claims, DoubleConsumer renew, Runnable expired) {
+        this.loop = loop;
+        this.clock = clock;
+        this.claims = claims;
+        this.renew = renew;
+        this.expired = expired;
+        notice = notice();
+        arm();
+    }
+
+    private double notice() {
+        return claims.expires() * 1000 - Math.min(NOTICE_MILLIS, left() / 2);
+    }
+
+    private double left() {
+        return claims.expires() * 1000 - clock.getAsLong();
+    }
+
+    private void arm() {
+        double next = noticed ? left() : notice - clock.getAsLong();
+        timer = loop.after((long) Math.max(1, Math.min(next, LONGEST_TIMER)), this::tick);
+    }
+
+    private void tick() {
+        if (over) {
+            return;
+        }
+        if (left() <= 0) {
+            over = true;
+            expired.run();
+            return;
+        }
+        if (!noticed && clock.getAsLong() >= notice) {
+            noticed = true;
+            renew.accept(Math.ceil(left() / 1000));
+        }
+        arm();
+    }
+
+    /** Returns whether the client has been asked for a new token and has not sent it yet. */
+    public boolean renewing() {
+        return noticed;
+    }
+
+    /**
+     * Continues with a new token if it is for the same document, expires later, and has all permissions of the first
+     * one: permissions are determined when a client connects.
+     */
+    public void renew(TokenClaims others) {
+        if (!others.tenantId().equals(claims.tenantId()) || !others.documentId().equals(claims.documentId())
+                || !others.scopes().containsAll(claims.scopes()) || others.expires() <= claims.expires()) {
+            return;
+        }
+        claims = others;
+        // The running timer reads the new times when it fires.
+        noticed = false;
+        notice = notice();
+    }
+
+    /**
+     * Called when the connection is closed. Otherwise the timer would keep all its objects in memory until the token
+     * expires.
+     */
+    public void end() {
+        over = true;
+        Subscription running = timer;
+        if (running != null) {
+            running.cancel();
+        }
+    }
+}
