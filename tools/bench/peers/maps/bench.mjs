@@ -71,7 +71,7 @@ const automerge = {
 
 function median(values) {
   values.sort((a, b) => a - b);
-  return values[values.length >> 1];
+  return (values[(values.length - 1) >> 1] + values[values.length >> 1]) / 2;
 }
 
 function timed(prepare, act) {
@@ -128,8 +128,8 @@ function measure(side) {
   return {
     "change one key, with its update, µs": changing(side, base),
     "merge the whole of another that differs in 10, from bytes, µs": timed(() => side.copy(left), (doc) => side.join(doc, theirs)),
-    "take the update of 1 change, µs": taking(side, base, 1),
-    "take the update of 10 changes, µs": taking(side, base, 10),
+    "merge the update of 1 change, µs": taking(side, base, 1),
+    "merge the update of 10 changes, µs": taking(side, base, 10),
     "the state, bytes": side.bytes(base).length,
     "one change, bytes": one.length,
     "ten changes, bytes": ten.length,

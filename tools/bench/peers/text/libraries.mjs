@@ -11,7 +11,8 @@ const yjs = async () => {
         }
         const self = { doc, text: doc.getText("text"), list: doc.getArray("list"), map: doc.getMap("map") };
         if (heard) {
-            doc.on("updateV2", (update, origin, at, transaction) => transaction.local && heard(update));
+            // The default encoding is faster and smaller for single edits, version 2 for whole documents.
+            doc.on("update", (update, origin, at, transaction) => transaction.local && heard(update));
         }
         return self;
     };
@@ -22,7 +23,7 @@ const yjs = async () => {
         insertValues: (self, at, values) => self.list.insert(at, values),
         set: (self, key, value) => self.map.set(key, value),
         all: (self, edits) => self.doc.transact(edits),
-        merge: (self, updates) => self.doc.transact(() => updates.forEach((update) => Y.applyUpdateV2(self.doc, update))),
+        merge: (self, updates) => self.doc.transact(() => updates.forEach((update) => Y.applyUpdate(self.doc, update))),
         save: (self) => Y.encodeStateAsUpdateV2(self.doc),
         load: (bytes) => {
             const self = replica();

@@ -1,6 +1,7 @@
 package dev.thalweg.bench.catchup;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.bench.load.ServiceProcess;
 import dev.thalweg.bench.load.Target;
 import dev.thalweg.container.Container;
@@ -52,6 +53,7 @@ public final class CatchUpBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Rounds.check(rounds, page);
         Path stock = NpmProject.install("e2e/stock");
         StringBuilder table = new StringBuilder("""
                 | document | client | median ms | slowest | most memory of the process, MB |
@@ -86,7 +88,7 @@ public final class CatchUpBenchmark implements Callable<Integer> {
         readings.sort(Comparator.comparingDouble(Reading::millis));
         double memory = readings.stream().mapToDouble(Reading::kilobytes).max().orElseThrow() / 1024;
         String line = String.format(Locale.ROOT, "| %s | %s | %.0f | %.0f | %.0f |%n", task.title(), way.title(),
-                readings.get(rounds / 2).millis(), readings.getLast().millis(), memory);
+                Rounds.median(readings, Reading::millis), readings.getLast().millis(), memory);
         System.out.print(line);
         table.append(line);
     }

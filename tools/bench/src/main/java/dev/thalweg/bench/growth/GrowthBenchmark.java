@@ -1,6 +1,7 @@
 package dev.thalweg.bench.growth;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ public final class GrowthBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        Rounds.check(rounds, page);
         StringBuilder table = new StringBuilder("""
                 | operation | grows in | small | middle | large | µs: small | middle | large | large, times small |
                 |---|---|--:|--:|--:|--:|--:|--:|--:|
@@ -62,13 +64,12 @@ public final class GrowthBenchmark implements Callable<Integer> {
         }
         for (int k = 0; k < sizes.length; k++) {
             grown[k].check(done[k] - 1);
-            Arrays.sort(micros[k]);
         }
-        int half = rounds / 2;
+        double[] medians = Arrays.stream(micros).mapToDouble(Rounds::median).toArray();
         String line = String.format(Locale.ROOT, "| %s | %s | %,d | %,d | %,d | %.2f | %.2f | %.2f | %.2f |%n", what,
                 grows,
-                sizes[0], sizes[1], sizes[2], micros[0][half], micros[1][half], micros[2][half],
-                micros[2][half] / micros[0][half]);
+                sizes[0], sizes[1], sizes[2], medians[0], medians[1], medians[2],
+                medians[2] / medians[0]);
         System.out.print(line);
         table.append(line);
     }

@@ -1,11 +1,11 @@
 package dev.thalweg.bench.lattices;
 
+import dev.thalweg.bench.Rounds;
 import com.typesafe.config.ConfigFactory;
 import dev.thalweg.bench.Page;
 import dev.thalweg.bench.lattices.Trials.Trial;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -44,6 +44,7 @@ public final class LatticesBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Rounds.check(rounds, page);
         ActorSystem system = ActorSystem.create("gauges", ConfigFactory.parseString("pekko.loglevel = OFF")
                 .withFallback(ConfigFactory.load()));
         try {
@@ -107,8 +108,8 @@ public final class LatticesBenchmark implements Callable<Integer> {
                     micros[1][round] = second;
                 }
             }
-            double our = median(micros[0]);
-            double their = median(micros[1]);
+            double our = Rounds.median(micros[0]);
+            double their = Rounds.median(micros[1]);
             line(table, String.format(Locale.ROOT, "| %s | %s | %.2f | %.2f | %.1f |%n", kind.name(), one.what(), our,
                     their, their / our));
         }
@@ -158,10 +159,5 @@ public final class LatticesBenchmark implements Callable<Integer> {
     private static void line(StringBuilder table, String line) {
         System.out.print(line);
         table.append(line);
-    }
-
-    private static double median(double[] values) {
-        Arrays.sort(values);
-        return values[values.length / 2];
     }
 }

@@ -83,7 +83,7 @@ final class Trials<S, D> {
         trials.add(trial("merge the same two as read from bytes", () -> side.join(mine, theirs)));
         for (int count = 1; count <= deltas.size(); count *= 10) {
             D delta = joined(count);
-            trials.add(trial("take a delta of " + count, () -> side.take(base, delta)));
+            trials.add(trial("merge a delta of " + count, () -> side.take(base, delta)));
         }
         return trials;
     }

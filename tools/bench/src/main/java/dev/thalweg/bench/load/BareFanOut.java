@@ -7,49 +7,56 @@ import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.ServerOptions;
 import dev.thalweg.wire.ClientEvent;
 import dev.thalweg.wire.ServerFrames;
 import dev.thalweg.wire.SessionStep;
 import dev.thalweg.wire.SocketIoServerSession;
 import dev.thalweg.wire.SocketIoTiming;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameEncoder;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.vertx.core.Context;
+import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
+import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A server that forwards the operations of each client unchanged to all clients of the document. It does not parse,
  * order or check them, and thus shows the cost of sending the frames. If it has a database, it first stores them with a
- * {@link BareInsert}, in groups like the service.
+ * {@link BareInsert}, in groups like the service. It sends like the service: with native sockets, as many event
+ * loops, each frame encoded once for all receivers, and one system call for all frames that wait for a socket.
  */
 public final class BareFanOut {
     private static final int MOST_FRAMES = 256;
 
-    private record Forward(String frame, List<ServerWebSocket> receivers) {}
-
-    private final Map<String, List<ServerWebSocket>> documents = new HashMap<>();
-    private final Context context;
+    /* The receivers of each document by event loop. Each list is used on its loop only. */
+    private final Map<String, Map<EventExecutor, List<ChannelHandlerContext>>> documents = new ConcurrentHashMap<>();
     private final @Nullable BareInsert database;
     private final ExecutorService writer = Executors.newSingleThreadExecutor();
-    private List<Forward> gathering = new ArrayList<>();
-    private boolean writing;
 
-    private BareFanOut(Context context, @Nullable BareInsert database) {
-        this.context = context;
+    private BareFanOut(@Nullable BareInsert database) {
         this.database = database;
     }
 
@@ -60,73 +67,65 @@ public final class BareFanOut {
      */
     public static void main(String[] arguments) throws InterruptedException, SQLException {
         int port = Integer.parseInt(arguments[0]);
-        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        Context context = vertx.getOrCreateContext();
-        BareFanOut server = new BareFanOut(context,
+        int loops = ServerOptions.DEFAULT.eventLoops();
+        Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(loops));
+        BareFanOut server = new BareFanOut(
                 arguments.length == 1 ? null : new BareInsert(DriverManager.getConnection(arguments[1])));
-        context.runOnContext(begin -> vertx
+        Supplier<Deployable> listeners = () -> context -> vertx
                 .createHttpServer(new HttpServerOptions().setMaxWebSocketFrameSize(1 << 20))
-                .webSocketHandler(server::opened).listen(port, "127.0.0.1")
-                .onFailure(error -> {
-                    throw new IllegalStateException("cannot listen on port " + port, error);
-                }));
+                .webSocketHandler(socket -> server.new Connection(socket)).listen(port, "127.0.0.1");
+        vertx.deployVerticle(listeners, new DeploymentOptions().setInstances(loops)).await();
         TimeUnit.HOURS.sleep(1);
         vertx.close();
     }
 
-    private void opened(ServerWebSocket socket) {
-        if (database != null) {
-            // One system call for all frames of a group.
-            ((WebSocketInternal) socket).channelHandlerContext().pipeline()
-                    .addFirst(new FlushConsolidationHandler(MOST_FRAMES, true));
-        }
-        new Connection(socket);
-    }
-
-    private void forward(Forward operation) {
-        if (database == null) {
-            send(operation);
-        } else {
-            gathering.add(operation);
-            if (!writing) {
-                write(database);
-            }
-        }
-    }
-
-    private void write(BareInsert insert) {
-        writing = true;
-        List<Forward> group = gathering;
-        gathering = new ArrayList<>();
-        writer.execute(() -> {
-            try {
-                insert.append(group.stream().map(Forward::frame).toArray(String[]::new));
-            } catch (SQLException e) {
-                throw new IllegalStateException("cannot store operations", e);
-            }
-            context.runOnContext(stored -> {
-                writing = false;
-                if (!gathering.isEmpty()) {
-                    write(insert);
+    private static void send(List<String> frames, Map<EventExecutor, List<ChannelHandlerContext>> document) {
+        ByteBuf encoded = ByteBufAllocator.DEFAULT.directBuffer();
+        frames.forEach(frame -> encode(frame, encoded));
+        document.forEach((loop, receivers) -> {
+            encoded.retain();
+            Runnable write = () -> {
+                for (ChannelHandlerContext receiver : receivers) {
+                    ChannelFuture unused = receiver.writeAndFlush(encoded.retainedDuplicate(), receiver.voidPromise());
                 }
-                group.forEach(BareFanOut::send);
-            });
+                encoded.release();
+            };
+            if (loop.inEventLoop()) {
+                write.run();
+            } else {
+                loop.execute(write);
+            }
         });
+        encoded.release();
     }
 
-    private static void send(Forward operation) {
-        for (ServerWebSocket receiver : operation.receivers()) {
-            receiver.writeTextMessage(operation.frame());
+    /* Appends an unmasked text frame; RFC 6455, section 5.2. */
+    private static void encode(String text, ByteBuf out) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.writeByte(0x81);
+        if (bytes.length < 126) {
+            out.writeByte(bytes.length);
+        } else if (bytes.length <= 0xFFFF) {
+            out.writeByte(126).writeShort(bytes.length);
+        } else {
+            out.writeByte(127).writeLong(bytes.length);
         }
+        out.writeBytes(bytes);
     }
 
     private final class Connection {
         private final ServerWebSocket socket;
         private final SocketIoServerSession session;
-        private @Nullable List<ServerWebSocket> document;
+        private final ChannelHandlerContext encoder;
+        private Map<EventExecutor, List<ChannelHandlerContext>> document = Map.of();
+        private List<String> gathering = new ArrayList<>();
+        private boolean busy;
 
         Connection(ServerWebSocket socket) {
             this.socket = socket;
+            ChannelPipeline pipeline = ((WebSocketInternal) socket).channelHandlerContext().pipeline();
+            pipeline.addFirst(new FlushConsolidationHandler(MOST_FRAMES, true));
+            encoder = pipeline.context(WebSocketFrameEncoder.class);
             session = new SocketIoServerSession(UUID.randomUUID().toString(), SocketIoTiming.DEFAULT, now());
             socket.textMessageHandler(this::received);
             socket.closeHandler(closed -> left());
@@ -134,9 +133,13 @@ public final class BareFanOut {
         }
 
         private void received(String frame) {
-            List<ServerWebSocket> others = document;
-            if (others != null && Deliveries.in(frame)) {
-                forward(new Forward(frame, others));
+            if (!document.isEmpty() && Deliveries.in(frame)) {
+                gathering.add(frame);
+                if (!busy) {
+                    busy = true;
+                    // After the other frames that were read with this one.
+                    encoder.executor().execute(this::forward);
+                }
                 return;
             }
             for (SessionStep<ClientEvent> step : session.received(frame, now())) {
@@ -152,10 +155,35 @@ public final class BareFanOut {
             }
         }
 
+        private void forward() {
+            List<String> group = gathering;
+            gathering = new ArrayList<>();
+            BareInsert insert = database;
+            if (insert == null) {
+                stored(group);
+                return;
+            }
+            writer.execute(() -> {
+                try {
+                    insert.append(group.toArray(String[]::new));
+                } catch (SQLException e) {
+                    throw new IllegalStateException("cannot store operations", e);
+                }
+                encoder.executor().execute(() -> stored(group));
+            });
+        }
+
+        private void stored(List<String> group) {
+            busy = !gathering.isEmpty();
+            if (busy) {
+                forward();
+            }
+            send(group, document);
+        }
+
         private void join(ConnectRequest request) {
-            List<ServerWebSocket> others = documents.computeIfAbsent(request.documentId(), id -> new ArrayList<>());
-            others.add(socket);
-            document = others;
+            document = documents.computeIfAbsent(request.documentId(), id -> new ConcurrentHashMap<>());
+            document.computeIfAbsent(encoder.executor(), loop -> new ArrayList<>()).add(encoder);
             TokenClaims claims = new TokenClaims(request.documentId(), request.tenantId(), List.of(),
                     JsonObject.of("id", JsonValue.of("load")), 0, 0);
             try {
@@ -168,8 +196,9 @@ public final class BareFanOut {
         }
 
         private void left() {
-            if (document != null) {
-                document.remove(socket);
+            List<ChannelHandlerContext> receivers = document.get(encoder.executor());
+            if (receivers != null) {
+                receivers.remove(encoder);
             }
         }
 

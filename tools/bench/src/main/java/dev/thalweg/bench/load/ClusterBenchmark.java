@@ -1,6 +1,7 @@
 package dev.thalweg.bench.load;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.testkit.process.ChildProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, SQLException {
+        Rounds.check(rounds, page);
         List<ServiceProcess> all = new ArrayList<>();
         List<List<Figures>> single = rates.stream().<List<Figures>>map(rate -> new ArrayList<>()).toList();
         List<List<Figures>> clustered = rates.stream().<List<Figures>>map(rate -> new ArrayList<>()).toList();

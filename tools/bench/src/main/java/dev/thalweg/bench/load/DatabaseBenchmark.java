@@ -1,6 +1,7 @@
 package dev.thalweg.bench.load;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
@@ -56,6 +57,7 @@ public final class DatabaseBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        Rounds.check(rounds, page);
         double[][] rates = new double[WAYS.length][rounds];
         // The default of the test server is not to sync its files.
         try (EmbeddedPostgres server = EmbeddedPostgres.builder().setServerConfig("fsync", "on")
@@ -79,36 +81,27 @@ public final class DatabaseBenchmark implements Callable<Integer> {
         String table = table(rates);
         System.out.println(table);
         if (page != null) {
-            Page.replace(page, "database", "./dev bench database --rounds " + rounds, table);
+            Page.replace(page, "database", String.format(Locale.ROOT,
+                    "./dev bench database --rounds %d --seconds %.0f --warm-up %.0f", rounds, seconds, warmUp), table);
         }
         return 0;
     }
 
     private static String table(double[][] rates) {
         StringBuilder table = new StringBuilder("""
-                | operations are appended with | operations/s | share of the bare insert | through a socket |
-                |---|--:|--:|--:|
+                | operations are appended with | operations/s | range | share of the bare insert | through a socket |
+                |---|--:|--:|--:|--:|
                 """);
         for (int i = 0; i < WAYS.length; i++) {
-            table.append(String.format(Locale.ROOT, "| %s | %,.0f | %.0f %% | %s |%n", WAYS[i], median(rates[i]),
-                    share(rates[i], rates[0]),
-                    i < BARE_SOCKET ? "–"
-                            : String.format(Locale.ROOT, "%.0f %%", share(rates[i], rates[BARE_SOCKET]))));
+            table.append(String.format(Locale.ROOT, "| %s | %,.0f | %s | %s | %s |%n", WAYS[i], Rounds.median(rates[i]),
+                    Rounds.range("%,.0f", rates[i]), share(rates[i], rates[0]),
+                    i < BARE_SOCKET ? "–" : share(rates[i], rates[BARE_SOCKET])));
         }
         return table.toString();
     }
 
-    /* Compared within each round, because other load on the machine changes. */
-    private static double share(double[] rates, double[] others) {
-        double[] shares = new double[rates.length];
-        Arrays.setAll(shares, round -> 100 * rates[round] / others[round]);
-        return median(shares);
-    }
-
-    private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+    private static String share(double[] rates, double[] others) {
+        return String.format(Locale.ROOT, "%.0f %%", 100 * Rounds.median(rates) / Rounds.median(others));
     }
 
     /* Appends groups of 64 operations, each as soon as the previous one is stored. */

@@ -1,7 +1,8 @@
 package dev.thalweg.bench.load;
 
+import static dev.thalweg.bench.Rounds.median;
+
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The results of one run.
@@ -39,11 +40,5 @@ record Figures(
                 median(runs, Figures::max), median(runs, Figures::serverCpu), median(runs, Figures::serverCores),
                 median(runs, Figures::generatorCores),
                 runs.stream().flatMap(run -> run.faults().stream()).distinct().toList());
-    }
-
-    private static double median(List<Figures> runs, ToDoubleFunction<Figures> figure) {
-        double[] sorted = runs.stream().mapToDouble(figure).sorted().toArray();
-        int middle = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 }

@@ -207,7 +207,9 @@ final class LoadRun implements AutoCloseable {
 
     private void prepare(String documentId) throws IOException, InterruptedException {
         String token = tokens.sign(ServiceEndpoint.DEVELOPMENT_TENANT, documentId);
-        for (int i = 0; i < preset.audience(); i++) {
+        // A service without summaries gets a reader instead of the summarizer, so that all have as many receivers.
+        int audience = preset.audience() + (summarizeEvery > 0 && !target.ordered() ? 1 : 0);
+        for (int i = 0; i < audience; i++) {
             LoadClient.Place place = new LoadClient.Place(HOST, nodes.get(i % nodes.size()).port(),
                     ServiceEndpoint.DEVELOPMENT_TENANT, documentId, token, target.ordered());
             ConnectionMode mode = i < preset.writers() ? ConnectionMode.WRITE : ConnectionMode.READ;

@@ -1,5 +1,6 @@
 package dev.thalweg.bench.load;
 
+import dev.thalweg.bench.Rounds;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -28,14 +29,17 @@ final class Report {
     String markdown() {
         StringBuilder out = new StringBuilder();
         out.append("| load | service | ops/s | deliveries/s | p50 ms | p90 ms | p99 ms | max ms | CPU µs per delivery"
-                + " | cores: service | cores: load program |\n|---|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|\n");
+                + " | cores: service | cores: load program | range of ops/s | range of CPU µs |\n"
+                + "|---|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|\n");
         runs.forEach((preset, targets) -> targets.forEach((target, figures) -> {
             Figures median = Figures.medians(figures);
             out.append(String.format(Locale.ROOT,
-                    "| %s: %s | %s | %,.0f | %,.0f | %s | %s | %s | %s | %.1f | %.2f | %.2f |%n", preset.name(),
+                    "| %s: %s | %s | %,.0f | %,.0f | %s | %s | %s | %s | %.1f | %.2f | %.2f | %s | %s |%n", preset.name(),
                     preset.words(), target.words(), median.operations(), median.deliveries(), millis(median.p50()),
                     millis(median.p90()), millis(median.p99()), millis(median.max()), median.serverCpu(),
-                    median.serverCores(), median.generatorCores()));
+                    median.serverCores(), median.generatorCores(),
+                    Rounds.range("%,.0f", figures.stream().mapToDouble(Figures::operations).toArray()),
+                    Rounds.range("%.1f", figures.stream().mapToDouble(Figures::serverCpu).toArray())));
         }));
         ratios(out);
         faults(out);

@@ -1,6 +1,7 @@
 package dev.thalweg.bench.load;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class ServiceBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Rounds.check(rounds, page);
         List<Preset> presets = loads.isEmpty() ? Preset.ALL : loads.stream().map(Preset::named).toList();
         List<Target> services = targets.stream().map(Target::named).toList();
         Report report = new Report();

@@ -1,5 +1,6 @@
 package dev.thalweg.bench.page;
 
+import dev.thalweg.bench.Rounds;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -66,6 +67,7 @@ public final class PageBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Rounds.check(navigations, page);
         int port = ChildProcess.freePort();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         StringBuilder table = new StringBuilder("""
@@ -140,16 +142,10 @@ public final class PageBenchmark implements Callable<Integer> {
 
     private static void row(StringBuilder table, String target, String cache, List<Moments> moments) {
         table.append(String.format(Locale.ROOT, "| %s | %s | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f |%n",
-                target.equals("js") ? "JavaScript" : "WebAssembly GC", cache, median(moments, Moments::painted),
-                median(moments, Moments::asked), median(moments, Moments::loaded), median(moments, Moments::editable),
-                slowest(moments, Moments::editable), median(moments, Moments::ready),
+                target.equals("js") ? "JavaScript" : "WebAssembly GC", cache, Rounds.median(moments, Moments::painted),
+                Rounds.median(moments, Moments::asked), Rounds.median(moments, Moments::loaded), Rounds.median(moments, Moments::editable),
+                slowest(moments, Moments::editable), Rounds.median(moments, Moments::ready),
                 slowest(moments, Moments::ready)));
-    }
-
-    private static double median(List<Moments> moments, ToDoubleFunction<Moments> what) {
-        double[] sorted = moments.stream().mapToDouble(what).sorted().toArray();
-        int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
     private static double slowest(List<Moments> moments, ToDoubleFunction<Moments> what) {

@@ -93,7 +93,8 @@ public final class PeersBenchmark implements Callable<Integer> {
 
     private String command() {
         return "./dev bench peers " + part + files.stream().map(file -> " " + file.getFileName())
-                .collect(Collectors.joining());
+                .collect(Collectors.joining()) + String.format(Locale.ROOT, " --seconds %.0f", seconds)
+                + (names.size() < LIBRARIES.size() ? " --libraries " + String.join(",", names) : "");
     }
 
     private String measure(List<Library> libraries) throws IOException, ProtocolException {

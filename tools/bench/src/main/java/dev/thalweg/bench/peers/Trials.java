@@ -1,5 +1,6 @@
 package dev.thalweg.bench.peers;
 
+import dev.thalweg.bench.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -63,7 +64,7 @@ final class Trials {
             spent += times[count];
         }
         Arrays.sort(times, 0, count);
-        return new Outcome(times[count / 2], times[0], count, round);
+        return new Outcome(Rounds.median(Arrays.copyOf(times, count)), times[0], count, round);
     }
 
     private static Library.Round again(Library library, Path work, String task, Library.Round before)

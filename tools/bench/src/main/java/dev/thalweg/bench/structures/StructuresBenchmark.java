@@ -1,6 +1,7 @@
 package dev.thalweg.bench.structures;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.workload.Workload;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class StructuresBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Rounds.check(rounds, page);
         Path place = NpmProject.install("tools/bench/peers/fluid");
         StringBuilder table = new StringBuilder(
                 """
@@ -72,11 +74,6 @@ public final class StructuresBenchmark implements Callable<Integer> {
                 millis[side][Math.max(i, 0)] = round.millis();
             }
         }
-        return Arrays.stream(millis).mapToDouble(this::median).toArray();
-    }
-
-    private double median(double[] millis) {
-        Arrays.sort(millis);
-        return millis[millis.length / 2] * 1000 / operations;
+        return Arrays.stream(millis).mapToDouble(each -> Rounds.median(each) * 1000 / operations).toArray();
     }
 }

@@ -1,6 +1,7 @@
 package dev.thalweg.bench.text;
 
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.testkit.trace.History;
 import dev.thalweg.testkit.trace.HistoryFiles;
@@ -36,6 +37,7 @@ public final class TextBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        Rounds.check(rounds, page);
         StringBuilder table = new StringBuilder(
                 "| history | events | runs | merge, ms | with its text, ms | typed, ms | typed with an update each, ms "
                         + "| live, µs a message | file, bytes | with the text |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|\n");
@@ -83,6 +85,6 @@ public final class TextBenchmark implements Callable<Integer> {
             }
         }
         Arrays.sort(times);
-        return String.format(Locale.ROOT, "%.2f / %.2f", times[rounds / 2], times[0]);
+        return String.format(Locale.ROOT, "%.2f / %.2f", Rounds.median(times), times[0]);
     }
 }
