@@ -131,7 +131,8 @@
     <thalweg.test.excluded>processes</thalweg.test.excluded>
     <thalweg.interop.skipTests>true</thalweg.interop.skipTests>
 
-    <!-- Which rows of the tables programs.txt are compiled for the browser, and when; see the profiles below. -->
+    <!-- Which rows of the tables programs.txt are compiled for the browser, and when. Scripts select others with -D. -->
+    <thalweg.web.skip>false</thalweg.web.skip>
     <thalweg.web.groups>demo,page,module,notes</thalweg.web.groups>
     <thalweg.web.targets>all</thalweg.web.targets>
     <thalweg.phase.programs>process-classes</thalweg.phase.programs>
@@ -702,6 +703,7 @@
                 <goal>java</goal>
               </goals>
               <configuration>
+                <skip>${thalweg.web.skip}</skip>
                 <mainClass>dev.thalweg.shrink.Programs</mainClass>
                 <includeProjectDependencies>false</includeProjectDependencies>
                 <includePluginDependencies>true</includePluginDependencies>
@@ -785,8 +787,8 @@
   </build>
 
   <profiles>
-    <!-- "mvn install -DskipTests" does not compile tests and checks nothing. The profiles below can select other
-         programs, so these are the first. -->
+    <!-- "mvn install -DskipTests" does not compile tests and checks nothing. The profile interop can select other
+         programs, so these come before it. -->
     <profile>
       <id>skip-tests</id>
       <activation>
@@ -850,97 +852,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- Only what is measured by "./dev bench". -->
-      <id>bench</id>
-      <activation>
-        <property>
-          <name>thalweg.web.bench</name>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.groups>bench</thalweg.web.groups>
-        <thalweg.phase.codemirror>none</thalweg.phase.codemirror>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Only what "./dev size" weighs. -->
-      <id>size</id>
-      <activation>
-        <property>
-          <name>thalweg.web.size</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.groups>demo,page,module,size,report</thalweg.web.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Compile the Java and copy the static files, nothing for the browser. -->
-      <id>skip</id>
-      <activation>
-        <property>
-          <name>thalweg.web.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.phase.programs>none</thalweg.phase.programs>
-        <thalweg.phase.codemirror>none</thalweg.phase.codemirror>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The ES module alone. -->
-      <id>module</id>
-      <activation>
-        <property>
-          <name>thalweg.web.module</name>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.groups>module</thalweg.web.groups>
-        <thalweg.phase.codemirror>none</thalweg.phase.codemirror>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The demo page alone, both targets. -->
-      <id>page</id>
-      <activation>
-        <property>
-          <name>thalweg.web.page</name>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.groups>demo,page</thalweg.web.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The demo page as JavaScript alone: -Dthalweg.web.page=js -->
-      <id>page-js</id>
-      <activation>
-        <property>
-          <name>thalweg.web.page</name>
-          <value>js</value>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.targets>js</thalweg.web.targets>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The demo page as WebAssembly alone: -Dthalweg.web.page=wasm -->
-      <id>page-wasm</id>
-      <activation>
-        <property>
-          <name>thalweg.web.page</name>
-          <value>wasm</value>
-        </property>
-      </activation>
-      <properties>
-        <thalweg.web.targets>wasm</thalweg.web.targets>
-      </properties>
     </profile>
     <profile>
       <!-- What takes longer than anybody waits for: ./dev deep. Outcomes are written down in docs/deep.md. -->

@@ -151,6 +151,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${thalweg.web.skip}</skip>
               <target>
                 <exec executable="${project.basedir}/codemirror/bundle" failonerror="true">
                   <arg value="${project.build.directory}/site/codemirror"/>
