@@ -43,6 +43,7 @@
     <module>tools/shrink</module>
     <module>browser</module>
     <module>web</module>
+    <module>tools/programs</module>
     <module>jvm</module>
     <module>jvm/journals</module>
     <module>jvm/cluster</module>

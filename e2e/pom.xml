@@ -96,6 +96,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-programs</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only for the build order: it compiles the samples of earlier releases. -->
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-released</artifactId>

@@ -23,10 +23,9 @@
       <artifactId>thalweg-browser</artifactId>
     </dependency>
     <dependency>
-      <!-- For the conformance and benchmark programs. The demo page does not use it. -->
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-testkit</artifactId>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>

@@ -3,7 +3,7 @@
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-/** Loads the program of dev.thalweg.web.bench.Documents, or returns null for another library. */
+/** Loads the program of dev.thalweg.programs.bench.Documents, or returns null for another library. */
 export async function ours(name, directory) {
     const at = (file) => resolve(join(directory, file));
     if (name === "wasm") {

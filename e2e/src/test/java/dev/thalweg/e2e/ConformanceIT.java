@@ -8,7 +8,7 @@ import dev.thalweg.testkit.cli.CorpusFiles;
 import dev.thalweg.testkit.cli.Replays;
 import dev.thalweg.testkit.laws.LatticeModel;
 import dev.thalweg.testkit.laws.LatticeModels;
-import dev.thalweg.web.conformance.Conformance;
+import dev.thalweg.programs.conformance.Conformance;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ class ConformanceIT {
 
     private void agree(String target, List<String> scenarios) {
         BrowserProgram program = programs.computeIfAbsent(target,
-                name -> browser.program("conformance/conformance", name));
+                name -> browser.conformance(name));
         assertThat(program.call("run", scenarios)).isEqualTo(
                 here.computeIfAbsent(scenarios, all -> all.stream().map(Conformance::run).toList()));
     }

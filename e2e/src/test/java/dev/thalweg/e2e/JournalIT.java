@@ -16,7 +16,7 @@ class JournalIT {
     @ParameterizedTest
     @ValueSource(strings = {"js", "wasm"})
     void doesWhatEveryJournalDoes(String target) {
-        try (BrowserProgram program = browser.program("conformance/conformance", target)) {
+        try (BrowserProgram program = browser.conformance(target)) {
             assertThat(program.ask("journal", "contract")).isEqualTo("39 hold");
         }
     }

@@ -107,9 +107,9 @@ class ReleasedDataIT {
         JsonObject expected = entries.values().stream().map(JsonObject.class::cast)
                 .filter(entry -> JsonValue.of("every record of a journal in SQLite").equals(entry.get("about")))
                 .findFirst().orElseThrow().object("is");
-        try (StaticServer host = StaticServer.of(ROOT.resolve("web/target"))) {
-            Page page = visit(host.address("/module/package.json"), "journal.json");
-            String read = BrowserProgram.load(page, "/conformance/conformance", "js").ask("stored", "journal");
+        try (StaticServer host = StaticServer.of(TestBrowser.CONFORMANCE)) {
+            Page page = visit(host.address("/conformance.wasm-runtime.js"), "journal.json");
+            String read = BrowserProgram.load(page, "/conformance", "js").ask("stored", "journal");
             assertThat(CanonicalJson.of(JsonValue.parse(read))).isEqualTo(CanonicalJson.of(expected));
         }
     }

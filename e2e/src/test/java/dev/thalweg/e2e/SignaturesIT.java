@@ -77,7 +77,7 @@ class SignaturesIT {
         for (SignedEntry entry : List.of(forged, changed, other, honest, one, one)) {
             entries.add(EntryJson.write(entry));
         }
-        try (BrowserProgram program = browser.program("conformance/conformance", target)) {
+        try (BrowserProgram program = browser.conformance(target)) {
             String said = program.ask("trust", new JsonArray(entries).toJson());
             assertThat(said).startsWith("{");
             JsonObject verdict = (JsonObject) JsonValue.parse(said);

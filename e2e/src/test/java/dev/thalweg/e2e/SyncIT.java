@@ -65,7 +65,7 @@ class SyncIT {
         TextDocument text = new TextDocument("jvm");
         EphemeralStore presence = new EphemeralStore("jvm");
         try (JvmPlatform machine = new JvmPlatform();
-                BrowserProgram program = browser.program("conformance/conformance", target)) {
+                BrowserProgram program = browser.conformance(target)) {
             SyncSession<List<RowChange>> session = new SyncSession<>(machine.platform(), base,
                     () -> tokens.sign("tinylicious", document, System.currentTimeMillis()), tables, presence,
                     SyncLimits.DEFAULT, new Quiet<>());

@@ -20,7 +20,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  */
 final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestExecutionExceptionHandler {
     private static final Path BUILT = Path.of(System.getProperty("thalweg.root"), "web", "target");
+    static final Path CONFORMANCE = Path.of(System.getProperty("thalweg.root"), "tools/programs/target/conformance");
     private static final Path OUTPUT = Path.of(System.getProperty("thalweg.root"), "e2e", "target");
     private static final Shared SHARED = new Shared();
     private static final double LIMIT_MILLIS = 40_000;
@@ -61,7 +64,7 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
         private final Deque<AutoCloseable> opened = new ArrayDeque<>();
         private Browsers browsers;
         private ServiceProcess server;
-        private StaticServer built;
+        private final Map<Path, StaticServer> folders = new HashMap<>();
 
         Browsers browsers() {
             if (browsers == null) {
@@ -83,17 +86,15 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
             return server;
         }
 
-        StaticServer built() {
-            if (built == null) {
-                assertThat(BUILT.resolve("site")).as("built pages (compile them with mvn -pl web -am package)")
-                        .isDirectory();
+        StaticServer serve(Path folder) {
+            assertThat(folder).as("built programs (compile them with mvn package, or ./dev interop)").isDirectory();
+            return folders.computeIfAbsent(folder, key -> {
                 try {
-                    built = keep(StaticServer.of(BUILT));
+                    return keep(StaticServer.of(folder));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
-            }
-            return built;
+            });
         }
 
         private <T extends AutoCloseable> T keep(T resource) {
@@ -167,13 +168,20 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
                 target);
     }
 
+    /** Loads the program that compares the browser with the JVM into a page of its own. */
+    BrowserProgram conformance(String target) {
+        Page page = visit(SHARED.serve(CONFORMANCE).address("/conformance.wasm-runtime.js"),
+                new Browser.NewContextOptions());
+        return BrowserProgram.load(page, "/conformance", target);
+    }
+
     /**
      * Opens a file from the output of the web module.
      *
      * @param path relative to its {@code target}
      */
     Page builtPage(String path, Browser.NewContextOptions options) {
-        return visit(SHARED.built().address(path), options);
+        return visit(SHARED.serve(BUILT).address(path), options);
     }
 
     /** Opens any page. */

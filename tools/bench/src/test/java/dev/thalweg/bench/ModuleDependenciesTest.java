@@ -47,6 +47,7 @@ class ModuleDependenciesTest {
             Map.entry("samples/notes", and("browser")),
             Map.entry("tools/fakes", Set.of("core/base")),
             Map.entry("tools/testkit", and("tools/fakes")),
+            Map.entry("tools/programs", and("browser", "tools/fakes", "tools/testkit")),
             Map.entry("tools/shrink", Set.of()),
             Map.entry("tools/bench",
                     and("tools/fakes", "tools/testkit", "jvm", "jvm/journals", "server", "server-stub",
@@ -70,21 +71,14 @@ class ModuleDependenciesTest {
                 String origin = module(type).orElseThrow();
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                     Optional<String> target = module(dependency.getTargetClass().getBaseComponentType());
-                    if (target.isPresent() && !target.get().equals(origin) && !isAllowed(type, origin, target.get())) {
+                    if (target.isPresent() && !target.get().equals(origin)
+                            && !ARROWS.get(origin).contains(target.get())) {
                         events.add(SimpleConditionEvent.violated(type,
                                 origin + " may not depend on " + target.get() + ": " + dependency.getDescription()));
                     }
                 }
             }
         }).check(CLASSES);
-    }
-
-    private static boolean isAllowed(JavaClass type, String origin, String target) {
-        // Only the two conformance programs of web use the testkit.
-        boolean programs = target.equals("tools/testkit")
-                && (type.getPackageName().equals("dev.thalweg.web.conformance")
-                        || type.getPackageName().equals("dev.thalweg.web.bench"));
-        return programs || ARROWS.get(origin).contains(target);
     }
 
     private static Optional<String> module(JavaClass type) {

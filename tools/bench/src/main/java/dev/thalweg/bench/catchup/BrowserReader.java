@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Loads a document in a new browser with a program of the {@code web} module. */
 final class BrowserReader {
-    private static final Path PROGRAMS = Path.of("web", "target", "bench");
+    private static final Path PROGRAMS = Path.of("tools", "programs", "target", "bench");
     private static final double PATIENCE_MILLIS = 120_000;
 
     /* The measurement starts when the program has been loaded. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * optimizes for what a program did before, and a page only handles its own document.
  */
 final class OnNode implements Library {
-    private static final Path PROGRAMS = Path.of("web/target/bench");
+    private static final Path PROGRAMS = Path.of("tools/programs/target/bench");
 
     private final String title;
     private final String name;

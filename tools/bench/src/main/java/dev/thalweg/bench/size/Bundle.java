@@ -16,21 +16,22 @@ import java.util.zip.GZIPOutputStream;
  *
  * @param name for the report
  * @param target {@code JavaScript} or {@code WebAssembly GC}
- * @param files relative to the web module's {@code target}
+ * @param files relative to the project
  * @param limit maximum size with gzip in bytes, 0 for none
  */
 record Bundle(String name, String target, List<String> files, int limit) {
-    private static final String RUNTIME = "site/app/thalweg.wasm-runtime.js";
+    private static final String RUNTIME = "web/target/site/app/thalweg.wasm-runtime.js";
+    private static final String PROGRAMS = "tools/programs/target/size/";
 
     /** All measured programs. */
     static final List<Bundle> ALL = List.of(
-            new Bundle("demo page", "JavaScript", List.of("site/app/thalweg.js"), 130_000),
-            new Bundle("demo page", "WebAssembly GC", List.of("site/app/thalweg.wasm", RUNTIME), 0),
-            new Bundle("ES module, all structures", "JavaScript", List.of("module/thalweg.js"), 124_000),
-            new Bundle("core with five structures", "JavaScript", List.of("size/five.js"), 65_500),
-            new Bundle("core with five structures", "WebAssembly GC", List.of("size/five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of("size/map.js"), 50_500),
-            new Bundle("core with SharedMap alone", "WebAssembly GC", List.of("size/map.wasm", RUNTIME), 0));
+            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 130_000),
+            new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
+            new Bundle("ES module, all structures", "JavaScript", List.of("web/target/module/thalweg.js"), 124_000),
+            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 65_500),
+            new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
+            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 50_500),
+            new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
 
     Bundle {
         files = List.copyOf(files);
@@ -53,14 +54,14 @@ record Bundle(String name, String target, List<String> files, int limit) {
     /**
      * Measures the program.
      *
-     * @param target the web module's folder of that name
+     * @param project its root folder
      */
-    Weight weigh(Path target) throws IOException {
+    Weight weigh(Path project) throws IOException {
         int raw = 0;
         int gzip = 0;
         int brotli = 0;
         for (String file : files) {
-            byte[] bytes = Files.readAllBytes(target.resolve(file));
+            byte[] bytes = Files.readAllBytes(project.resolve(file));
             raw += bytes.length;
             gzip += gzip(bytes);
             brotli += brotli(bytes);

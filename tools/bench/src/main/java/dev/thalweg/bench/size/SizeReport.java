@@ -22,14 +22,14 @@ import tools.jackson.jr.ob.JSON;
  */
 @Command(name = "size", mixinStandardHelpOptions = true, sortOptions = false, description = "Prints the sizes of the browser programs; fails when one exceeds its limit.")
 public final class SizeReport implements Callable<Integer> {
-    private static final Path TARGET = Path.of("web", "target");
+    private static final Path PROJECT = Path.of("");
 
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example docs/benchmarks.md.")
     private @Nullable Path page;
 
     @Override
     public Integer call() throws IOException {
-        List<Weight> weights = weigh(TARGET, Bundle.ALL);
+        List<Weight> weights = weigh(PROJECT, Bundle.ALL);
         System.out.print(table(weights));
         if (page != null) {
             Page.replace(page, "size", "./dev size", table(weights));
@@ -42,13 +42,13 @@ public final class SizeReport implements Callable<Integer> {
     /**
      * Measures programs and writes the sizes to {@code size.json}.
      *
-     * @param target of the web module
+     * @param project its root folder
      */
-    static List<Weight> weigh(Path target, List<Bundle> bundles) throws IOException {
+    static List<Weight> weigh(Path project, List<Bundle> bundles) throws IOException {
         List<Weight> weights = new ArrayList<>();
         List<Map<String, Object>> records = new ArrayList<>();
         for (Bundle bundle : bundles) {
-            Weight weight = bundle.weigh(target);
+            Weight weight = bundle.weigh(project);
             weights.add(weight);
             Map<String, Object> figures = new LinkedHashMap<>();
             figures.put("name", bundle.name());
@@ -61,7 +61,7 @@ public final class SizeReport implements Callable<Integer> {
             }
             records.add(figures);
         }
-        Files.writeString(target.resolve("size.json"), JSON.std.asString(records) + "\n");
+        Files.writeString(project.resolve("web/target/size.json"), JSON.std.asString(records) + "\n");
         return weights;
     }
 

@@ -44,7 +44,7 @@ public final class StructuresBenchmark implements Callable<Integer> {
         String count = String.valueOf(operations);
         try (Side jvm = Side.here(operations);
                 Side javaScript = Side.node("ours in JavaScript", "tools/bench/peers/ours/bench.mjs",
-                        Path.of("web/target/bench/workloads.mjs").toAbsolutePath().toString(), count);
+                        Path.of("tools/programs/target/bench/workloads.mjs").toAbsolutePath().toString(), count);
                 Side fluid = Side.node("Fluid's", place.resolve("bench.mjs").toString(), count)) {
             for (Workload workload : Workload.values()) {
                 double[] micros = measure(workload, List.of(jvm, javaScript, fluid));

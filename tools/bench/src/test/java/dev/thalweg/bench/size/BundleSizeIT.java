@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 final class BundleSizeIT {
     @Test
     void everyBundleIsWithinItsLimit() throws IOException {
-        Path target = Path.of(System.getProperty("thalweg.root"), "web", "target");
+        Path project = Path.of(System.getProperty("thalweg.root"));
 
         List<Bundle> limited = Bundle.ALL.stream().filter(bundle -> bundle.limit() > 0).toList();
-        List<Weight> weights = SizeReport.weigh(target, limited);
+        List<Weight> weights = SizeReport.weigh(project, limited);
 
         assertThat(SizeReport.complaints(weights)).isEmpty();
         assertThat(weights).hasSize(4)
                 .allSatisfy(weight -> assertThat(weight.brotli()).isPositive().isLessThan(weight.gzip()))
                 .allSatisfy(weight -> assertThat(weight.gzip()).isLessThan(weight.raw()));
-        assertThat(target.resolve("size.json")).content().contains("\"gzipLimit\":" + Bundle.ALL.get(0).limit());
+        assertThat(project.resolve("web/target/size.json")).content().contains("\"gzipLimit\":" + Bundle.ALL.get(0).limit());
     }
 }

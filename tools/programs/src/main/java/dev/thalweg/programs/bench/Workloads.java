@@ -1,4 +1,4 @@
-package dev.thalweg.web.bench;
+package dev.thalweg.programs.bench;
 
 import dev.thalweg.testkit.workload.Workload;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.thalweg.web.size;
+package dev.thalweg.programs.size;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;

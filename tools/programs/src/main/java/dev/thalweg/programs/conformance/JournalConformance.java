@@ -1,4 +1,4 @@
-package dev.thalweg.web.conformance;
+package dev.thalweg.programs.conformance;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;

@@ -1,4 +1,4 @@
-package dev.thalweg.web.conformance;
+package dev.thalweg.programs.conformance;
 
 import dev.thalweg.bytes.Hex;
 import dev.thalweg.byzantine.ByzantineLimits;

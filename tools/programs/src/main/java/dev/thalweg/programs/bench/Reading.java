@@ -1,10 +1,10 @@
-package dev.thalweg.web.bench;
+package dev.thalweg.programs.bench;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.web.size.Opened;
+import dev.thalweg.programs.size.Opened;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 

@@ -1,4 +1,4 @@
-package dev.thalweg.web.bench;
+package dev.thalweg.programs.bench;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

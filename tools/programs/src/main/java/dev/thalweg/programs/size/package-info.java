@@ -3,6 +3,6 @@
  * methods that it uses, because the compiler removes everything else.
  */
 @NullMarked
-package dev.thalweg.web.size;
+package dev.thalweg.programs.size;
 
 import org.jspecify.annotations.NullMarked;
