@@ -14,8 +14,6 @@
 
   <properties>
     <thalweg.module>dev.thalweg.jvm</thalweg.module>
-    <!-- docs/decisions/flaky-tests-one-retry.md -->
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
   </properties>
 
   <dependencies>

@@ -14,8 +14,6 @@
 
   <properties>
     <thalweg.module>dev.thalweg.stub</thalweg.module>
-    <!-- docs/decisions/flaky-tests-one-retry.md -->
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
     <!-- Most tests wait for processes. -->
     <thalweg.test.forks>3</thalweg.test.forks>
     <thalweg.interop.skipTests>false</thalweg.interop.skipTests>

@@ -14,8 +14,6 @@
 
   <properties>
     <thalweg.module>dev.thalweg.server</thalweg.module>
-    <!-- docs/decisions/flaky-tests-one-retry.md -->
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
     <!-- Most tests wait for clients and time limits. -->
     <thalweg.test.forks>2</thalweg.test.forks>
   </properties>

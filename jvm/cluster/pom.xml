@@ -15,8 +15,6 @@
 
   <properties>
     <thalweg.module>dev.thalweg.cluster</thalweg.module>
-    <!-- docs/decisions/flaky-tests-one-retry.md -->
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
   </properties>
 
   <dependencies>

@@ -15,8 +15,6 @@
 
   <properties>
     <thalweg.module>dev.thalweg.journals</thalweg.module>
-    <!-- docs/decisions/flaky-tests-one-retry.md -->
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
     <thalweg.interop.skipTests>false</thalweg.interop.skipTests>
   </properties>
 

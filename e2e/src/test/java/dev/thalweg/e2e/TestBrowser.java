@@ -137,6 +137,7 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
      * @param documentId empty for a new document
      */
     DemoPage open(String query, String documentId) {
+        BrowserRetries.pageOpened();
         Visit visit = LEFT.poll();
         if (visit == null) {
             visit = start(newContext(PLAIN), true);
@@ -210,6 +211,7 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
     }
 
     private Visit start(BrowserContext context, boolean plain) {
+        BrowserRetries.pageOpened();
         Page page = context.newPage();
         Visit visit = new Visit(context, page, new ArrayList<>(), new ArrayList<>(), plain);
         visits.add(visit);
