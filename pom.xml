@@ -10,7 +10,6 @@
   <packaging>pom</packaging>
   <name>Thalweg</name>
   <description>Real-time collaboration for Java and JavaScript, compatible with the Fluid Framework.</description>
-  <url>https://thalweg.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -20,13 +19,8 @@
   <developers>
     <developer>
       <name>The Thalweg authors</name>
-      <url>https://thalweg.dev</url>
     </developer>
   </developers>
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://thalweg.dev/thalweg.git</connection>
-    <url>https://thalweg.dev/thalweg</url>
-  </scm>
 
   <modules>
     <module>bom</module>

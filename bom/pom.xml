@@ -10,7 +10,6 @@
   <packaging>pom</packaging>
   <name>Thalweg: bom</name>
   <description>The versions of all Thalweg libraries, to be imported into dependencyManagement.</description>
-  <url>https://thalweg.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -20,13 +19,8 @@
   <developers>
     <developer>
       <name>The Thalweg authors</name>
-      <url>https://thalweg.dev</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://thalweg.dev/thalweg.git</connection>
-    <url>https://thalweg.dev/thalweg</url>
-  </scm>
 
   <dependencyManagement>
     <dependencies>
