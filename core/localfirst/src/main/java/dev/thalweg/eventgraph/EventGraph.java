@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.PrefixVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -324,6 +325,9 @@ public final class EventGraph {
      * @return the start and end of each range, in order
      */
     IntList since(Map<String, Integer> vector) {
+        if (vector instanceof PrefixVector prefixed) {
+            return afterPrefix(prefixed);
+        }
         IntList firsts = new IntList();
         for (int who = 0; who < agents.count(); who++) {
             int has = Math.max(0, vector.getOrDefault(agents.name(who), 0));
@@ -347,6 +351,21 @@ public final class EventGraph {
                 ranges.add(end);
             }
         }
+        return ranges;
+    }
+
+    private IntList afterPrefix(PrefixVector vector) {
+        IntList ranges = new IntList(2);
+        int prefix = vector.prefix();
+        for (int run = prefix < size ? runAt(prefix) : runs; run < runs; run++) {
+            int has = vector.getOrDefault(agents.name(agent[run]), 0) - sequence[run];
+            int from = Math.max(prefix, start[run] + Math.max(0, has));
+            if (from < end(run)) {
+                ranges.add(from);
+                ranges.add(end(run));
+            }
+        }
+        vector.advance(ranges.size() == 0 ? size : ranges.get(0));
         return ranges;
     }
 

@@ -5,6 +5,7 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.ProtocolException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -64,6 +65,11 @@ final class EventReplica<C> implements PersistedDocument<C> {
     @Override
     public List<EventRun> eventsFrom(int size) {
         return document.eventsFrom(size);
+    }
+
+    @Override
+    public Collection<String> identifiers() {
+        return document.versionVector().keySet();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -60,6 +61,11 @@ public final class HttpSyncTransport implements SyncTransport {
     public void pull(DocumentKind kind, Map<String, Integer> known, int limit, Outcome<PullReply> outcome) {
         send("POST", "/api/pull", SyncJson.pull(kind, known, limit), json -> SyncJson.readPullReply(kind, json),
                 outcome);
+    }
+
+    @Override
+    public void pull(JsonObject request, Outcome<JsonObject> outcome) {
+        send("POST", "/api/pull", request, json -> JsonCasts.object(json, "a response"), outcome);
     }
 
     private <T> void send(String method, String path, @Nullable JsonObject body, Reader<T> reader,

@@ -1,5 +1,6 @@
 package dev.thalweg.sync;
 
+import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -12,6 +13,9 @@ import java.util.function.IntFunction;
 final class MessageSize {
     /** The approximate size of a small value, and the overhead of any value, in characters. */
     private static final int SMALL = 8;
+
+    /** The approximate size of a run without its ids and operations. */
+    private static final int RUN = 64;
 
     private MessageSize() {}
 
@@ -38,6 +42,10 @@ final class MessageSize {
     static double size(List<EventRun> events) {
         double size = 0;
         for (EventRun run : events) {
+            size += RUN + run.first().agent().length();
+            for (EventId parent : run.parents()) {
+                size += SMALL + parent.agent().length();
+            }
             for (JsonValue operation : run.operations()) {
                 size += size(operation);
             }

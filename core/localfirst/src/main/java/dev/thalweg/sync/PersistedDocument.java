@@ -1,6 +1,7 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.json.ProtocolException;
+import java.util.Collection;
 
 /**
  * A document that a hub persists in a journal.
@@ -16,6 +17,12 @@ interface PersistedDocument<C> extends SyncDocument<C> {
 
     /** Returns the version of the document, for clients that request it. */
     SyncState state();
+
+    /**
+     * Returns the names by which the requests of this document's replicas can be recognized: its agents, or the entries
+     * and log positions of a signed document.
+     */
+    Collection<String> identifiers();
 
     /** Encodes all events. */
     byte[] encode();

@@ -9,15 +9,16 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Timers;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * The presence of a session. Converts times to the server's clock, and sends the entries of this client again before
- * they expire.
+ * they expire. An entry is sent only when the hub has all events that the document had when the entry was set, so that
+ * a cursor does not overtake the text that it refers to.
  */
 final class SessionPresence {
     /* The interval in milliseconds at which a client repeats its entries, long before they expire. */
@@ -26,20 +27,43 @@ final class SessionPresence {
 
     private final EphemeralStore store;
     private final Timers timers;
-    private final Consumer<JsonObject> sender;
+    private final Connection connection;
+    private final List<Delayed> delayed = new ArrayList<>();
     /* The difference between the server's clock and the local one, in milliseconds. */
     private double ahead;
     private double repeatedAt;
 
-    /**
-     * Creates the presence of a session.
-     *
-     * @param sender sends a message if the session is connected
-     */
-    SessionPresence(EphemeralStore store, Timers timers, Consumer<JsonObject> sender) {
+    /** What presence needs from its session. */
+    interface Connection {
+        /** Returns whether presence can be sent now. */
+        boolean isOpen();
+
+        /** Returns the number of events of the document. */
+        int events();
+
+        /** Returns how many of the first events the hub has. */
+        int acknowledged();
+
+        void send(JsonObject message);
+    }
+
+    /** An entry that waits until the hub has a number of events. */
+    private static final class Delayed {
+        final String place;
+        final JsonObject message;
+        final int events;
+
+        Delayed(String place, JsonObject message, int events) {
+            this.place = place;
+            this.message = message;
+            this.events = events;
+        }
+    }
+
+    SessionPresence(EphemeralStore store, Timers timers, Connection connection) {
         this.store = store;
         this.timers = timers;
-        this.sender = sender;
+        this.connection = connection;
     }
 
     /** Returns the estimated time of the server in milliseconds since 1970. */
@@ -73,7 +97,42 @@ final class SessionPresence {
     }
 
     void send(String namespace, String key, EphemeralEntry entry) {
-        sender.accept(HubMessages.update(namespace, Map.of(key, entry)));
+        if (!connection.isOpen()) {
+            return;
+        }
+        Delayed next = new Delayed(namespace.length() + ":" + namespace + key,
+                HubMessages.update(namespace, Map.of(key, entry)), connection.events());
+        // Keeps one entry for each key and number of events.
+        for (int i = delayed.size() - 1; i >= 0 && delayed.get(i).events == next.events; i--) {
+            if (delayed.get(i).place.equals(next.place)) {
+                delayed.remove(i);
+                break;
+            }
+        }
+        delayed.add(next);
+        sendReady();
+    }
+
+    /** Sends the latest entry of each key whose events the hub has. */
+    void sendReady() {
+        if (delayed.isEmpty() || !connection.isOpen()) {
+            return;
+        }
+        int acknowledged = connection.acknowledged();
+        Map<String, JsonObject> ready = new LinkedHashMap<>();
+        for (int i = 0; i < delayed.size() && delayed.get(i).events <= acknowledged; i++) {
+            ready.remove(delayed.get(i).place);
+            ready.put(delayed.get(i).place, delayed.get(i).message);
+        }
+        if (!ready.isEmpty()) {
+            delayed.removeIf(each -> each.events <= acknowledged);
+        }
+        ready.values().forEach(connection::send);
+    }
+
+    /** Discards the delayed entries, because {@link #repeat} sends all on the next connection. */
+    void disconnected() {
+        delayed.clear();
     }
 
     /**

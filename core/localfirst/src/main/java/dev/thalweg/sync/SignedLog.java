@@ -16,6 +16,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,13 @@ final class SignedLog implements PersistedDocument<List<SignedItem>> {
 
     private List<EventRun> run(int from, int to) {
         return from >= to ? List.of() : List.of(SignedRuns.write(offsets.get(to), from, items.subList(from, to)));
+    }
+
+    @Override
+    public Collection<String> identifiers() {
+        List<String> all = new ArrayList<>(names);
+        all.addAll(offsets.subList(1, offsets.size()));
+        return all;
     }
 
     @Override

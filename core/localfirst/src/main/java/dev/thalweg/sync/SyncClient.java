@@ -4,6 +4,11 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.Merged;
+import dev.thalweg.eventgraph.internal.PrefixVector;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -13,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +32,14 @@ import org.jspecify.annotations.Nullable;
  * A client that also receives the hub's new events over a WebSocket has nothing to pull after an edit. It then knows
  * which events the hub has: those of the last pull, those pushed since, and those received.
  *
+ * Version vectors grow with the number of agents, so only a full pull exchanges them: the first one, and the first one
+ * after a failure or a new connection. Other pulls name a position in the hub's order of events and the agents that
+ * changed since, with a digest of these events. If the hub computes another digest, it has lost events, and a full pull
+ * finds out which.
+ *
  * Two replicas with the same agent, for example after a file was copied, have different events with the same ids and
- * would take them for their own. Therefore the first pull and the first push include one event of this agent that the
- * receiver already has. The merge compares the two.
+ * would take them for their own. Therefore a full pull compares digests of the events that both sides have, before
+ * anything is merged. If they differ, all events are pulled again, and the merge names the agent.
  */
 public final class SyncClient<C> {
     /** The failure of an exchange that has received all events but may not send this replica's own. */
@@ -36,6 +47,8 @@ public final class SyncClient<C> {
             "the token allows no edits, so those that were made here are not sent");
     /** The failure of an exchange that was stopped. */
     static final Failure STOPPED = Failure.temporary(0, "the exchange was stopped");
+    private static final Failure NO_PROGRESS = Failure.temporary(0,
+            "the service has more events but does not send them");
     private static final int TOO_LARGE = 413;
     /*
      * The size of one push in characters. The first ones are so small that a lost request is noticed within a minute.
@@ -51,10 +64,22 @@ public final class SyncClient<C> {
     private @Nullable Exchange current;
     private final List<Outcome<SyncReport>> waiting = new ArrayList<>();
     private boolean waitingPull;
-    /* The version vector of the hub, or null if it must be requested. */
-    private @Nullable Map<String, Integer> hubVersion;
-    /* Whether the hub's events of this agent are known to be the same as here. */
+    private final EventDigest digest;
+    /* The events that the hub had at the last contact. */
+    private PrefixVector hubVersion = new PrefixVector(Map.of(), 0);
+    /* Whether hubVersion can be relied on. Otherwise the next exchange begins with a full pull. */
+    private boolean upToDate;
+    /* The number of events that the hub had at the last pull, or -1 if it does not say. */
+    private int position = -1;
+    /* The entries of hubVersion that have changed since. */
+    private final Map<String, Integer> recent = new HashMap<>();
+    /* The number of calls of reconnected. */
+    private int connection;
+    /* Whether this agent's events and the last ones of the others were compared with a hub without digests. */
     private boolean compared;
+    private Function<String, @Nullable Failure> serviceCheck = id -> null;
+    private @Nullable String service;
+    private Runnable progress = () -> {};
     private IntSupplier sendable = () -> Integer.MAX_VALUE;
     private BooleanSupplier writable = () -> true;
     private double pushSize = FIRST_PUSH;
@@ -96,6 +121,7 @@ public final class SyncClient<C> {
         this.hub = hub;
         this.limits = limits;
         this.changes = changes;
+        digest = new EventDigest(document);
         pullSize = limits.maxPull();
     }
 
@@ -130,10 +156,37 @@ public final class SyncClient<C> {
         return rejected;
     }
 
+    /** Sets the check of the service's id, see {@link SyncSession#checkService}. */
+    void checkService(Function<String, @Nullable Failure> check) {
+        serviceCheck = check;
+    }
+
+    /** Calls a listener whenever a pull has received all events of the hub, or a push has been acknowledged. */
+    void onProgress(Runnable listener) {
+        progress = listener;
+    }
+
+    /** Requires a full pull before anything else is sent, because the hub may have been restored or replaced. */
+    void reconnected() {
+        connection++;
+        upToDate = false;
+    }
+
+    /** Returns whether a full pull has completed since the last failure or new connection. */
+    boolean isUpToDate() {
+        return upToDate;
+    }
+
+    /** Returns the number of the document's first events that the hub had at the last contact. */
+    int acknowledgedEvents() {
+        // The size of a signed document counts only the entries that it has received.
+        return document.kind() == DocumentKind.SIGNED || document.eventsSince(hubVersion, 1).isEmpty() ? document.size()
+                : hubVersion.prefix();
+    }
+
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
     public int acknowledgedEvents(String agent) {
-        Map<String, Integer> known = hubVersion;
-        return known == null ? 0 : known.getOrDefault(agent, 0);
+        return hubVersion.getOrDefault(agent, 0);
     }
 
     /**
@@ -172,7 +225,7 @@ public final class SyncClient<C> {
     public void stop() {
         Exchange open = current;
         current = null;
-        hubVersion = null;
+        upToDate = false;
         waitingPull = false;
         List<Outcome<SyncReport>> all = new ArrayList<>(waiting);
         waiting.clear();
@@ -191,11 +244,10 @@ public final class SyncClient<C> {
         Exchange started = new Exchange(outcome);
         current = started;
         rejected = false;
-        Map<String, Integer> known = hubVersion;
-        if (pull || known == null) {
-            started.pull(!compared);
+        if (pull) {
+            started.pull();
         } else {
-            started.push(known);
+            started.push();
         }
     }
 
@@ -233,32 +285,56 @@ public final class SyncClient<C> {
         }
         ThrowableCollector turns = new ThrowableCollector();
         merge(events, turns);
-        Map<String, Integer> known = hubVersion;
-        if (known != null) {
-            VersionVectors.add(events, known);
-        }
         turns.rethrow();
     }
 
-    /* An exception of a listener must not end the exchange. */
-    private void merge(List<EventRun> events, ThrowableCollector listeners) throws ProtocolException {
-        int before = document.size();
-        Merged<C> merged = document.read(events).merge();
-        if (document.size() > before) {
-            listeners.execute(merged.changes(), changes::changed);
-        }
+    private void acknowledge(List<EventRun> events) {
+        VersionVectors.add(events, hubVersion);
+        VersionVectors.add(events, recent);
     }
 
-    /*
-     * Returns the version vector with one event of this agent less. Signed documents detect duplicate histories by
-     * themselves.
-     */
-    private Map<String, Integer> overlapping(Map<String, Integer> versions) {
-        Map<String, Integer> less = new HashMap<>(versions);
-        if (document.kind() != DocumentKind.SIGNED) {
-            less.computeIfPresent(document.agent(), (agent, events) -> events - 1);
+    /* Returns the number of new events. An exception of a listener must not end the exchange. */
+    private int merge(List<EventRun> events, ThrowableCollector listeners) throws ProtocolException {
+        int before = document.size();
+        Merged<C> merged = document.read(events).merge();
+        acknowledge(events);
+        int added = document.size() - before;
+        if (added > 0) {
+            listeners.execute(merged.changes(), changes::changed);
         }
-        return less;
+        return added;
+    }
+
+    /** Handles the response to a pull. */
+    private interface Pulled {
+        /** @throws ProtocolException if the events cannot be merged */
+        void handle(JsonObject json, PullReply reply, ThrowableCollector listeners) throws ProtocolException;
+    }
+
+    /* Returns the position in the response to a pull, or -1 if it has none. */
+    private static int position(JsonObject reply) {
+        return reply.get("position") instanceof JsonNumber number ? (int) number.value() : -1;
+    }
+
+    /**
+     * Returns the version vector from which events must be pulled again to compare them, or null if there is no need.
+     * Signed documents detect duplicate histories by themselves.
+     */
+    private @Nullable Map<String, Integer> compareFrom(Map<String, Integer> known, JsonObject json, PullReply reply) {
+        if (document.kind() == DocumentKind.SIGNED) {
+            return null;
+        }
+        Map<String, Integer> common = VersionVectors.common(known, reply.state().versions());
+        if (json.get("digest") instanceof JsonNumber expected) {
+            return expected.value() == digest.of(common) ? null : Map.of();
+        }
+        if (compared || common.isEmpty()) {
+            return null;
+        }
+        // Pulling everything at each start would be too expensive.
+        common.remove(document.agent());
+        common.replaceAll((agent, events) -> events - 1);
+        return common;
     }
 
     /**
@@ -268,6 +344,9 @@ public final class SyncClient<C> {
         private final Outcome<SyncReport> outcome;
         private int pulled;
         private int pushed;
+        private boolean comparing;
+        /* The acknowledged events when the hub last reported missing dependencies. */
+        private int stalledAt = -1;
 
         Exchange(Outcome<SyncReport> outcome) {
             this.outcome = outcome;
@@ -281,19 +360,91 @@ public final class SyncClient<C> {
 
         private void failed(Failure failure) {
             current = null;
-            hubVersion = null;
+            upToDate = false;
             next();
             outcome.failed(failure);
         }
 
-        void pull(boolean overlap) {
-            Map<String, Integer> known = document.versionVector();
-            hub.pull(document.kind(), overlap ? overlapping(known) : known, pullSize, new Outcome<>() {
+        void pull() {
+            if (upToDate && position >= 0) {
+                pullRecent();
+            } else {
+                pullFully(connection, true, null);
+            }
+        }
+
+        /**
+         * Pulls with a version vector.
+         *
+         * @param since the connection at the first request
+         * @param from the events that need not be compared, or null for all that the document has
+         */
+        private void pullFully(int since, boolean first, @Nullable Map<String, Integer> from) {
+            Map<String, Integer> known = from == null ? document.versionVector() : from;
+            JsonObject request = SyncJson.pull(document.kind(), known, pullSize);
+            recent.clear();
+            comparing = from != null;
+            service = first ? null : service;
+            request(first ? request.with("compare", JsonValue.of(true)) : request, (json, reply, listeners) -> {
+                Map<String, Integer> again = first ? compareFrom(known, json, reply) : null;
+                if (again != null) {
+                    pullFully(since, false, again);
+                } else if (!receive(reply, listeners)) {
+                    return;
+                } else if (!reply.more()) {
+                    PrefixVector versions = new PrefixVector(reply.state().versions(), 0);
+                    // Events may have arrived over the WebSocket after the hub had responded.
+                    recent.forEach((agent, count) -> versions.merge(agent, count, Math::max));
+                    hubVersion = versions;
+                    upToDate = since == connection;
+                    compared = true;
+                    caughtUp(json, reply.state().versions());
+                } else if (reply.events().isEmpty() || from == null && known.equals(document.versionVector())) {
+                    failed(NO_PROGRESS);
+                } else {
+                    pullFully(since, false, from == null ? null : VersionVectors.with(from, reply.events()));
+                }
+            });
+        }
+
+        private void pullRecent() {
+            Map<String, Integer> known = new HashMap<>(recent);
+            request(SyncJson.pull(document.kind(), known, pullSize).with("position", JsonValue.of(position))
+                    .with("digest", JsonValue.of(digest.of(hubVersion))), (json, reply, listeners) -> {
+                        if (position(json) < 0) {
+                            pullFully(connection, true, null);
+                        } else if (!receive(reply, listeners)) {
+                            return;
+                        } else if (!reply.more()) {
+                            caughtUp(json, VersionVectors.with(known, reply.events()));
+                        } else if (reply.events().isEmpty()) {
+                            failed(NO_PROGRESS);
+                        } else {
+                            pull();
+                        }
+                    });
+        }
+
+        /* Merges pulled events. Returns false if a listener has stopped the exchange. */
+        private boolean receive(PullReply reply, ThrowableCollector listeners) throws ProtocolException {
+            pulled += merge(reply.events(), listeners);
+            return current == this;
+        }
+
+        /** @param covered events that the hub had when it responded */
+        private void caughtUp(JsonObject reply, Map<String, Integer> covered) {
+            position = position(reply);
+            recent.entrySet().removeIf(entry -> entry.getValue() <= covered.getOrDefault(entry.getKey(), 0));
+            progress.run();
+            push();
+        }
+
+        private void request(JsonObject request, Pulled then) {
+            hub.pull(request, new Outcome<>() {
                 @Override
-                public void succeeded(PullReply reply) {
+                public void succeeded(JsonObject json) {
                     if (current == Exchange.this) {
-                        pullSize = (int) Math.min(limits.maxPull(), 2.0 * pullSize);
-                        pulled(known, overlap, reply);
+                        pulled(json, then);
                     }
                 }
 
@@ -308,36 +459,46 @@ public final class SyncClient<C> {
             });
         }
 
-        private void pulled(Map<String, Integer> known, boolean overlap, PullReply reply) {
-            ThrowableCollector turns = new ThrowableCollector();
+        private void pulled(JsonObject json, Pulled then) {
+            pullSize = (int) Math.min(limits.maxPull(), 2.0 * pullSize);
+            PullReply reply;
             try {
-                merge(reply.events(), turns);
+                reply = SyncJson.readPullReply(document.kind(), json);
             } catch (ProtocolException e) {
-                rejected = true;
-                failed(Failure.permanent(409, "events from the service cannot be applied: " + e.getMessage()));
+                failed(Failure.temporary(200, "the response to a pull is invalid: " + e.getMessage()));
                 return;
             }
-            proceed(known, overlap, reply);
-            turns.rethrow();
-        }
-
-        private void proceed(Map<String, Integer> known, boolean overlap, PullReply reply) {
-            pulled += VersionVectors.countMissing(reply.events(), known);
-            if (!reply.more()) {
-                Map<String, Integer> versions = new HashMap<>(reply.state().versions());
-                hubVersion = versions;
-                push(versions);
-            } else if (!overlap && known.equals(document.versionVector())) {
-                failed(Failure.temporary(0, "the service has more events but does not send them"));
-            } else {
-                pull(false);
+            String id = json.get("service") instanceof JsonString text ? text.value() : "";
+            Failure refusal = id.equals(service) ? null : serviceCheck.apply(id);
+            if (current != this) {
+                return;
             }
+            if (refusal != null) {
+                failed(refusal);
+                return;
+            }
+            service = id;
+            ThrowableCollector listeners = new ThrowableCollector();
+            try {
+                then.handle(json, reply, listeners);
+            } catch (ProtocolException e) {
+                // Different histories stay different, so there is no point in trying again.
+                rejected = !comparing;
+                failed(Failure.permanent(409, "events from the service cannot be applied: " + e.getMessage()));
+            }
+            listeners.rethrow();
         }
 
-        void push(Map<String, Integer> known) {
-            List<EventRun> events = fresh(known);
+        void push() {
+            if (current != this) {
+                return;
+            }
+            if (!upToDate) {
+                pull();
+                return;
+            }
+            List<EventRun> events = fresh();
             if (events.isEmpty()) {
-                compared = true;
                 done();
                 return;
             }
@@ -345,64 +506,68 @@ public final class SyncClient<C> {
                 failed(READ_ONLY);
                 return;
             }
-            List<EventRun> sent = compared ? events : fresh(overlapping(known));
-            hub.push(document.kind(), document.agent(), sent, new Outcome<>() {
+            hub.push(document.kind(), document.agent(), events, new Outcome<>() {
                 @Override
                 public void succeeded(PushReply reply) {
                     if (current == Exchange.this) {
-                        pushed(known, sent, reply);
+                        pushed(events, reply);
                     }
                 }
 
                 @Override
                 public void failed(Failure failure) {
                     if (current == Exchange.this) {
-                        notPushed(known, sent, failure);
+                        notPushed(events, failure);
                     }
                 }
             });
         }
 
-        private void pushed(Map<String, Integer> known, List<EventRun> sent, PushReply reply) {
-            int more = VersionVectors.countMissing(sent, known);
-            compared = true;
+        private void pushed(List<EventRun> sent, PushReply reply) {
             pushSize = Math.min(largestPush, 2 * pushSize);
-            VersionVectors.add(sent, known);
-            if (reply.waiting() > 0) {
-                // The hub lacks events that it was assumed to have.
-                hubVersion = null;
-            }
-            if (reply.refused().isEmpty()) {
-                pushed += more;
-                push(known);
-            } else {
+            if (!reply.refused().isEmpty()) {
+                acknowledge(sent);
                 rejected = true;
                 failed(Failure.permanent(409, "the hub refused " + reply.refused().get(0)));
+                return;
+            }
+            pushed += VersionVectors.countMissing(sent, hubVersion);
+            if (reply.waiting() == 0) {
+                acknowledge(sent);
+                progress.run();
+                push();
+            } else if (stalledAt == acknowledgedEvents()) {
+                failed(Failure.temporary(503, "the service does not store the events"));
+            } else {
+                // The pending runs may be these or those of another replica. A pull shows what the hub has stored.
+                stalledAt = acknowledgedEvents();
+                pull();
             }
         }
 
-        private void notPushed(Map<String, Integer> known, List<EventRun> sent, Failure failure) {
+        private void notPushed(List<EventRun> sent, Failure failure) {
             if (failure.code() == TOO_LARGE && VersionVectors.count(sent) > 1) {
                 // The limit may be that of a proxy, which is unknown.
                 largestPush = Math.max(1, MessageSize.size(sent) / 2);
                 pushSize = largestPush;
-                push(known);
+                push();
                 return;
             }
             pushSize = Math.max(Math.min(SMALLEST_PUSH, pushSize), pushSize / 2);
-            rejected = !failure.retryable() || failure.code() == TOO_LARGE;
+            rejected = !failure.retryable() && failure.code() != SyncSession.DELETED || failure.code() == TOO_LARGE;
             failed(failure);
         }
     }
 
-    private List<EventRun> fresh(Map<String, Integer> known) {
+    private List<EventRun> fresh() {
+        Map<String, Integer> known = hubVersion;
         int limit = limits.maxPush();
         int allowed = sendable.getAsInt();
         if (allowed < document.size()) {
             // Events are returned in the order of their arrival, so the withheld ones are the last.
-            int lacking = VersionVectors.countMissing(document.versionVector(), known);
-            lacking -= VersionVectors.countMissing(document.eventsFrom(allowed), known);
-            limit = Math.min(limit, lacking);
+            int withheld = VersionVectors.countMissing(document.eventsFrom(allowed), known);
+            int enough = (int) Math.min(Integer.MAX_VALUE, 1.0 + limit + withheld);
+            limit = Math.min(limit, VersionVectors.count(document.eventsSince(known, enough)) - withheld);
         }
         return limit < 1 ? List.of() : MessageSize.take(count -> document.eventsSince(known, count), limit, pushSize);
     }

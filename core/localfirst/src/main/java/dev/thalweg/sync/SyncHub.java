@@ -37,14 +37,17 @@ import org.jspecify.annotations.Nullable;
  * of that push, and the journal may or may not have them. Therefore the document is read again from the journal before
  * the next request. Subscribers stay connected. Only if the document cannot be read either, the hub is closed.
  *
+ * The journal can also change without this hub: a database fails over to a standby that lags behind, or another process
+ * deletes the document. A push notices that because it names the expected version, and other requests compare the version
+ * first. If events are gone, all subscriptions end. The clients then connect again and pull, and so find out which events
+ * to send again, or that their document was deleted.
+ *
  * The first push with events determines the kind of the document, and later the first record of the journal. Requests
  * for another kind are rejected, and subscribers that expect another kind are closed.
  */
 public final class SyncHub implements SyncTransport {
     private static final int UNREADABLE = 400;
     private static final int CONFLICT = 409;
-    /* The size of a pull in characters, unless a single event is larger. */
-    private static final double MAX_PULL = 4 * 1024 * 1024;
 
     /* The number of tombstones that are retained while a document is unloaded. */
     private static final int MAX_DEPARTURES = 100;
@@ -53,21 +56,25 @@ public final class SyncHub implements SyncTransport {
     private final String stream;
     private final HubSettings settings;
     private final SyncLimits limits;
-    private SyncJournal journal;
-    private final EphemeralStore presence;
+    private HubDocument stored;
+    private EphemeralStore presence;
     private final Set<HubMember> members = new LinkedHashSet<>();
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
     private boolean writing;
     private boolean working;
     private @Nullable Failure failure;
 
-    private SyncHub(Journal storage, String stream, HubSettings settings, SyncJournal journal) {
+    private SyncHub(Journal storage, String stream, HubSettings settings, HubDocument stored) {
         this.storage = storage;
         this.stream = stream;
         this.settings = settings;
-        this.journal = journal;
+        this.stored = stored;
         limits = settings.limits();
-        presence = new EphemeralStore("hub", settings.presence(), settings.maxPresence(), settings.maxPeerPresence());
+        presence = noPresence(settings);
+    }
+
+    private static EphemeralStore noPresence(HubSettings settings) {
+        return new EphemeralStore("hub", settings.presence(), settings.maxPresence(), settings.maxPeerPresence());
     }
 
     /**
@@ -109,13 +116,13 @@ public final class SyncHub implements SyncTransport {
      * @param outcome receives the hub
      */
     public static void open(Journal journal, String stream, HubSettings settings, Outcome<SyncHub> outcome) {
-        SyncJournal.open(journal, stream, stream, settings.limits(), settings.check(),
+        HubDocument.open(journal, stream, settings,
                 Outcome.then(outcome, opened -> outcome.succeeded(new SyncHub(journal, stream, settings, opened))));
     }
 
     /** Returns descriptions of the records that could not be read when the hub was opened. */
     public List<String> damage() {
-        return journal.damage();
+        return stored.damage();
     }
 
     /** Returns why the hub is closed, or null if it is open. */
@@ -133,12 +140,12 @@ public final class SyncHub implements SyncTransport {
 
     /** Returns whether the document has no events and no presence. */
     public boolean isEmpty() {
-        return journal.document() == null && presence.isEmpty();
+        return stored.journal.document() == null && presence.isEmpty();
     }
 
     /** Returns the estimated memory of the document in bytes. */
     public double memory() {
-        PersistedDocument<?> document = journal.document();
+        PersistedDocument<?> document = stored.journal.document();
         // Two bytes per character.
         return (document == null ? 0 : document.memory()) + 2.0 * presence.characters();
     }
@@ -175,7 +182,7 @@ public final class SyncHub implements SyncTransport {
 
     @Override
     public void state(Outcome<SyncState> outcome) {
-        enqueue(outcome, () -> outcome.succeeded(state()));
+        enqueueChecked(outcome, () -> outcome.succeeded(stored.state()));
     }
 
     @Override
@@ -183,28 +190,79 @@ public final class SyncHub implements SyncTransport {
         if (limit < 1) {
             throw new IllegalArgumentException("limit must be at least 1, was " + limit);
         }
-        enqueue(outcome, () -> {
-            PersistedDocument<?> document = journal.document();
-            if (document != null && document.kind() != kind) {
-                outcome.failed(otherKind(document, kind));
-                return;
+        enqueueChecked(outcome, () -> {
+            Failure refusal = stored.refusal(kind, known);
+            if (refusal == null) {
+                outcome.succeeded(stored.pull(known, limit, stored.state()));
+            } else {
+                outcome.failed(refusal);
             }
-            List<EventRun> events = document == null ? List.of()
-                    : MessageSize.take(count -> document.eventsSince(known, count), Math.min(limit, limits.maxPull()),
-                            MAX_PULL);
-            boolean more = document != null && !events.isEmpty()
-                    && !document.eventsSince(VersionVectors.with(known, events), 1).isEmpty();
-            outcome.succeeded(new PullReply(events, state(), more));
         });
     }
 
-    private SyncState state() {
-        PersistedDocument<?> document = journal.document();
-        return document == null ? SyncState.NOTHING : document.state();
+    @Override
+    public void pull(JsonObject request, Outcome<JsonObject> outcome) {
+        enqueueChecked(outcome, () -> {
+            try {
+                DocumentKind kind = SyncJson.readKind(request);
+                Map<String, Integer> known = SyncJson.readKnown(request);
+                Failure refusal = stored.refusal(kind, known);
+                if (refusal == null) {
+                    outcome.succeeded(stored.pull(request, kind, known));
+                } else {
+                    outcome.failed(refusal);
+                }
+            } catch (ProtocolException e) {
+                outcome.failed(Failure.permanent(UNREADABLE, String.valueOf(e.getMessage())));
+            }
+        });
     }
 
-    private static Failure otherKind(PersistedDocument<?> document, DocumentKind asked) {
-        return Failure.permanent(CONFLICT, SyncJournal.otherKind(document, asked));
+    /**
+     * Reads the document again if the journal has lost events or another process has deleted it. Requests do this by
+     * themselves; call this method from time to time so that subscribers notice it, too.
+     */
+    public void refresh() {
+        if (queue.isEmpty() && !writing) {
+            enqueueChecked(Outcome.ignored(), () -> {});
+        }
+    }
+
+    /**
+     * Deletes the document with its history and presence, and ends all subscriptions. Requests of replicas that have its
+     * events then fail with {@link SyncSession#DELETED}. Other replicas can create a new document in the same stream.
+     *
+     * @param outcome receives whether there was a document
+     */
+    public void delete(Outcome<Boolean> outcome) {
+        enqueueChecked(outcome, () -> {
+            PersistedDocument<?> document = stored.journal.document();
+            int version = stored.journal.version();
+            int known = stored.size();
+            if (document == null && version == 0) {
+                outcome.succeeded(false);
+                return;
+            }
+            Outcome<StreamExtent> deleted = new Outcome<>() {
+                @Override
+                public void succeeded(StreamExtent extent) {
+                    reload(known, version, () -> outcome.succeeded(true));
+                }
+
+                @Override
+                public void failed(Failure why) {
+                    reload(known, version, () -> outcome
+                            .failed(Failure.temporary(503, "the document cannot be deleted: " + why.message())));
+                }
+            };
+            writing = true;
+            if (document == null) {
+                storage.delete(stream, deleted);
+            } else {
+                Deletions.record(storage, stream, document,
+                        Outcome.then(deleted, extent -> storage.delete(stream, deleted)));
+            }
+        });
     }
 
     @Override
@@ -222,12 +280,19 @@ public final class SyncHub implements SyncTransport {
             outcome.failed(full);
             return;
         }
+        SyncJournal journal = stored.journal;
+        int version = journal.version();
         boolean first = journal.document() == null;
-        int refusal = CONFLICT;
+        int refusal = UNREADABLE;
         PersistedDocument<?> document;
         int known;
         Merged<?> merged;
         try {
+            if (stored.areDeleted(kind, events)) {
+                outcome.failed(HubDocument.DELETED);
+                return;
+            }
+            refusal = CONFLICT;
             document = journal.documentOf(kind);
             known = document.size();
             refusal = UNREADABLE;
@@ -268,7 +333,7 @@ public final class SyncHub implements SyncTransport {
 
             @Override
             public void failed(Failure why) {
-                reload(known);
+                reload(known, version, () -> {});
                 outcome.failed(Failure.temporary(503, "the document cannot be stored: " + why.message()));
             }
         };
@@ -277,36 +342,48 @@ public final class SyncHub implements SyncTransport {
             journal.append(document.encodeFrom(known), written);
         } catch (IllegalArgumentException e) {
             // The events exceed the journal's limit, possibly because of pending ones that became ready.
-            reload(known);
+            reload(known, version, () -> {});
             outcome.failed(Failure.permanent(413, String.valueOf(e.getMessage())));
         }
     }
 
     /**
-     * Reads the document again after a failed write.
+     * Reads the document again, because the journal may differ from the memory.
      *
      * @param known the number of events that subscribers have received
+     * @param version the version of the stream that had these events
+     * @param then called before the next request, even if the document cannot be read
      */
-    private void reload(int known) {
+    private void reload(int known, int version, Runnable then) {
         writing = true;
-        SyncJournal.open(storage, stream, stream, limits, settings.check(), new Outcome<>() {
+        HubDocument.open(storage, stream, settings, new Outcome<>() {
             @Override
-            public void succeeded(SyncJournal opened) {
-                writing = false;
-                journal = opened;
-                PersistedDocument<?> document = opened.document();
-                if (document != null && document.size() > known) {
+            public void succeeded(HubDocument opened) {
+                boolean deleted = opened.deletions.records() != stored.deletions.records();
+                stored = opened;
+                PersistedDocument<?> document = opened.journal.document();
+                if (deleted || opened.journal.version() < version || opened.size() < known) {
+                    closeMembers(Failure.temporary(503, "the document was deleted or has lost events"));
+                    presence = deleted ? noPresence(settings) : presence;
+                } else if (document != null && document.size() > known) {
                     broadcast(HubMessages.events(document.kind(), document.eventsFrom(known)), "");
                 }
-                work();
+                resume(then);
             }
 
             @Override
             public void failed(Failure why) {
                 close(Failure.temporary(503, "the document cannot be read: " + why.message()));
-                work();
+                resume(then);
             }
         });
+    }
+
+    /* Runs a task before all waiting requests. */
+    private void resume(Runnable first) {
+        writing = false;
+        queue.addFirst(first);
+        work();
     }
 
     /**
@@ -326,6 +403,10 @@ public final class SyncHub implements SyncTransport {
     private void close(Failure why) {
         writing = false;
         failure = why;
+        closeMembers(why);
+    }
+
+    private void closeMembers(Failure why) {
         for (HubMember member : List.copyOf(members)) {
             member.close(why);
         }
@@ -342,21 +423,48 @@ public final class SyncHub implements SyncTransport {
         for (HubMember member : List.copyOf(members)) {
             DocumentKind kind = member.kind();
             if (kind != null && kind != document.kind()) {
-                member.close(otherKind(document, kind));
+                member.close(HubDocument.otherKind(document, kind));
             }
         }
     }
 
     private void enqueue(Outcome<?> outcome, Runnable task) {
-        queue.add(() -> {
+        queue.add(ifOpen(outcome, task));
+        work();
+    }
+
+    private Runnable ifOpen(Outcome<?> outcome, Runnable task) {
+        return () -> {
             Failure closed = failure;
             if (closed == null) {
                 task.run();
             } else {
                 outcome.failed(closed);
             }
+        };
+    }
+
+    /* Enqueues a request that must not be answered from a memory that differs from the journal. */
+    private void enqueueChecked(Outcome<?> outcome, Runnable task) {
+        enqueue(outcome, () -> {
+            writing = true;
+            storage.extent(stream, new Outcome<>() {
+                @Override
+                public void succeeded(StreamExtent extent) {
+                    if (extent.version() == stored.journal.version()) {
+                        resume(task);
+                    } else {
+                        reload(stored.size(), stored.journal.version(), ifOpen(outcome, task));
+                    }
+                }
+
+                @Override
+                public void failed(Failure why) {
+                    // Documents in memory stay readable while the journal is unavailable.
+                    resume(task);
+                }
+            });
         });
-        work();
     }
 
     private void work() {
@@ -404,9 +512,9 @@ public final class SyncHub implements SyncTransport {
      */
     public HubMember join(String peer, @Nullable DocumentKind kind, Listener listener) {
         HubMember member = new HubMember(this, peer, kind, listener);
-        PersistedDocument<?> document = journal.document();
+        PersistedDocument<?> document = stored.journal.document();
         if (document != null && kind != null && kind != document.kind()) {
-            member.close(otherKind(document, kind));
+            member.close(HubDocument.otherKind(document, kind));
             return member;
         }
         members.add(member);

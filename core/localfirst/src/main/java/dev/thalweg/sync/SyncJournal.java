@@ -131,6 +131,11 @@ public final class SyncJournal {
         return stream + (snapshot ? ", snapshot of record " : ", record ") + version + ": ";
     }
 
+    /** Returns the version of the last record that was read or appended. */
+    int version() {
+        return version;
+    }
+
     /** Returns the document, or null if there are no events yet. */
     @Nullable
     PersistedDocument<?> document() {
@@ -241,7 +246,12 @@ public final class SyncJournal {
             @Override
             public void succeeded(StreamExtent saved) {
                 saving = false;
-                journal.truncate(stream, upTo, Outcome.ignored());
+                if (saved.version() == 0) {
+                    // Another process has deleted the stream, and the snapshot must not bring the document back.
+                    journal.delete(stream, Outcome.ignored());
+                } else {
+                    journal.truncate(stream, upTo, Outcome.ignored());
+                }
             }
 
             @Override

@@ -16,6 +16,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.RetryPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class SyncSession<C> {
      */
     @Deprecated
     public static final int MAY_ONLY_LISTEN = READ_ONLY;
+    /**
+     * The code of the permanent failure with which a session closes when its document was deleted at the service. The
+     * local replica stays readable. An empty replica with a new agent can open a new document of the same name.
+     */
+    public static final int DELETED = 410;
     /* The close code for a document of another kind than expected: 1003 of RFC 6455. */
     private static final int OTHER_KIND = 1003;
     /* The close code with which older servers reject tokens: 1008 of RFC 6455. */
@@ -62,6 +68,7 @@ public final class SyncSession<C> {
     private final String socketUrl;
     private final SessionTokens tokens;
     private final SessionPresence presence;
+    private final SessionInbox inbox = new SessionInbox(this::merge);
     private final DocumentKind kind;
     private final Listener<C> listener;
     private final SyncClient<C> client;
@@ -189,7 +196,7 @@ public final class SyncSession<C> {
             EphemeralStore presence, SyncLimits limits, Listener<C> listener) {
         this.platform = platform;
         this.tokens = tokens;
-        this.presence = new SessionPresence(presence, platform.timers(), this::sendPresence);
+        this.presence = new SessionPresence(presence, platform.timers(), new PresenceConnection(document));
         this.listener = listener;
         kind = document.kind();
         if (!presence.peer().equals(document.agent())) {
@@ -203,6 +210,7 @@ public final class SyncSession<C> {
         client = new SyncClient<>(document, new HttpSyncTransport(platform.http(), web, tokens), limits,
                 changes -> notifyListener(() -> listener.changed(changes)));
         client.pushOnlyIf(tokens::allowEdits);
+        client.onProgress(this::progressed);
         reconnects = new RetryTimer(platform);
         retries = new RetryTimer(platform);
     }
@@ -223,6 +231,24 @@ public final class SyncSession<C> {
     @Deprecated
     public void tellOnly(IntSupplier events) {
         pushUpTo(events);
+    }
+
+    /**
+     * Sets a check that is called after each connect, before anything is merged or sent.
+     *
+     * @param check receives the id that the service keeps with its data, or an empty string if it has none. Returns null
+     *              to continue, or a permanent failure that closes the session
+     */
+    public void checkService(Function<String, @Nullable Failure> check) {
+        client.checkService(check);
+    }
+
+    /**
+     * Returns how many of the document's first events the hub had at the last contact, in the order in which this
+     * replica received them. If this is less than the size of the document, there are events to send.
+     */
+    public int acknowledgedEvents() {
+        return client.acknowledgedEvents();
     }
 
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
@@ -279,6 +305,8 @@ public final class SyncSession<C> {
     private void disconnect() {
         connections++;
         reconnects.cancel();
+        inbox.close();
+        presence.disconnected();
         SessionSocket open = socket;
         socket = null;
         if (open != null) {
@@ -456,7 +484,7 @@ public final class SyncSession<C> {
         return presence.now();
     }
 
-    /** Sets a presence entry and sends it. */
+    /** Sets a presence entry, and sends it as soon as the hub has the edits that were made before. */
     public void set(String namespace, String key, JsonValue value) {
         presence.set(namespace, key, value);
     }
@@ -471,11 +499,42 @@ public final class SyncSession<C> {
         presence.send(namespace, key, entry);
     }
 
-    private void sendPresence(JsonObject message) {
-        SessionSocket open = socket;
-        if (open != null && open.isJoined() && !readOnly && tokens.allowEdits()) {
-            open.send(message);
+    private final class PresenceConnection implements SessionPresence.Connection {
+        private final SyncDocument<C> document;
+
+        PresenceConnection(SyncDocument<C> document) {
+            this.document = document;
         }
+
+        @Override
+        public boolean isOpen() {
+            return inbox.isOpen() && !readOnly && tokens.allowEdits();
+        }
+
+        @Override
+        public int events() {
+            return document.size();
+        }
+
+        @Override
+        public int acknowledged() {
+            return acknowledgedEvents();
+        }
+
+        @Override
+        public void send(JsonObject message) {
+            if (socket != null && socket.isJoined()) {
+                socket.send(message);
+            }
+        }
+    }
+
+    private void progressed() {
+        if (!inbox.isOpen() && socket != null && socket.isJoined() && client.isUpToDate()) {
+            inbox.open();
+            presence.repeat();
+        }
+        presence.sendReady();
     }
 
     private void connect() {
@@ -531,13 +590,15 @@ public final class SyncSession<C> {
         public void joined() {
             joinedAt = platform.timers().now();
             rejectedToken = null;
+            client.reconnected();
             sync();
-            presence.repeat();
         }
 
         @Override
         public void received(JsonValue message) {
-            merge(message);
+            if (!inbox.add(message)) {
+                lost(0, "too many messages arrived before the document");
+            }
         }
 
         @Override

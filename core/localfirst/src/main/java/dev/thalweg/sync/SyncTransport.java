@@ -2,6 +2,8 @@ package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.List;
@@ -12,8 +14,8 @@ import java.util.Map;
  * document.
  *
  * <p>The {@linkplain Failure#code code} of a failure is the corresponding HTTP status: 400 for invalid data, 409 for
- * events that cannot be merged because an agent has two histories or the document is of another kind, 413 for too many
- * events.
+ * events that cannot be merged because an agent has two histories or the document is of another kind, 410 for a replica
+ * of a deleted document, 413 for too many events.
  */
 public interface SyncTransport {
     /** Requests the version of the document. */
@@ -38,4 +40,20 @@ public interface SyncTransport {
      * @param outcome receives the events
      */
     void pull(DocumentKind kind, Map<String, Integer> known, int limit, Outcome<PullReply> outcome);
+
+    /**
+     * Requests events in the JSON format of {@code POST /api/pull}. {@link SyncClient} uses this method, because the
+     * format has further members with which it compares histories and avoids sending version vectors. The default
+     * implementation ignores them.
+     *
+     * @param outcome receives the body of the response
+     */
+    default void pull(JsonObject request, Outcome<JsonObject> outcome) {
+        try {
+            pull(SyncJson.readKind(request), SyncJson.readKnown(request), SyncJson.readLimit(request),
+                    Outcome.then(outcome, reply -> outcome.succeeded(SyncJson.pullReply(reply))));
+        } catch (ProtocolException e) {
+            outcome.failed(Failure.permanent(400, String.valueOf(e.getMessage())));
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.eventgraph.internal.PrefixVector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +48,27 @@ final class VersionVectors {
         }
     }
 
+    /** Returns the number of a document's first events that a version vector is known to contain. */
+    static int prefix(Map<String, Integer> vector) {
+        return vector instanceof PrefixVector prefixed ? prefixed.prefix() : 0;
+    }
+
+    /** Returns the version vector of the events that are in both of two others. */
+    static Map<String, Integer> common(Map<String, Integer> one, Map<String, Integer> other) {
+        Map<String, Integer> common = new HashMap<>();
+        one.forEach((agent, count) -> {
+            int both = Math.min(count, other.getOrDefault(agent, 0));
+            if (both > 0) {
+                common.put(agent, both);
+            }
+        });
+        return common;
+    }
+
     /** Returns a copy of a version vector with events added. */
     static Map<String, Integer> with(Map<String, Integer> vector, List<EventRun> events) {
-        Map<String, Integer> sum = new HashMap<>(vector);
+        Map<String, Integer> sum = vector instanceof PrefixVector prefixed ? new PrefixVector(vector, prefixed.prefix())
+                : new HashMap<>(vector);
         add(events, sum);
         return sum;
     }

@@ -18,6 +18,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +32,14 @@ final class SimulatedService {
     static final Http.Response LOST = new Http.Response(0, "", 0);
     private static final double LATENCY = 10;
 
-    private SyncHub hub;
+    SyncHub hub;
+    Journal journal = new MemoryJournal();
+    /** The id of the service. */
+    String id = "first";
+    /** Whether pulls are answered as by released services, without id, position and digest. */
+    boolean released;
+    /** The number of characters in all requests, responses and messages. */
+    long traffic;
     /** Responds to a request in place of the service; {@link #LOST} drops the request, null passes it on. */
     Function<Http.Request, Http.@Nullable Response> proxy = request -> null;
     int maxBody = Integer.MAX_VALUE;
@@ -60,13 +68,19 @@ final class SimulatedService {
 
     private SyncHub open() {
         RecordedOutcome<SyncHub> opened = new RecordedOutcome<>();
-        SyncHub.open(new MemoryJournal(), "t/d", SyncLimits.DEFAULT, EphemeralLimits.DEFAULT.withLifetime(86_400_000)
+        SyncHub.open(journal, "t/d", SyncLimits.DEFAULT, EphemeralLimits.DEFAULT.withLifetime(86_400_000)
                 .withMaxAhead(60_000), opened);
         return opened.get();
     }
 
     /** Closes all connections and continues with an empty hub. */
     void restart() {
+        restart(new MemoryJournal());
+    }
+
+    /** Closes all connections and continues with the document in a journal. */
+    void restart(Journal restored) {
+        journal = restored;
         hub = open();
         List.copyOf(lines).forEach(line -> line.drop(1006, ""));
     }
@@ -126,6 +140,7 @@ final class SimulatedService {
 
     private void send(Http.Request request, Outcome<Http.Response> outcome) {
         requests.add(request);
+        traffic += String.valueOf(request.body()).length();
         Http.Response instead = proxy.apply(request);
         if (instead == LOST) {
             after(Timeouts.response(request.body()), () -> outcome.failed(Failure.temporary(0, "no response")));
@@ -154,9 +169,11 @@ final class SimulatedService {
             if (request.url().endsWith("/push")) {
                 hub.push(kind, SyncJson.readPeer(json), SyncJson.readEvents(kind, json), answer(SyncJson::pushReply,
                         outcome));
-            } else {
+            } else if (released) {
                 hub.pull(kind, SyncJson.readKnown(json), SyncJson.readLimit(json),
                         answer(SyncJson::pullReply, outcome));
+            } else {
+                hub.pull(json, answer(reply -> reply.with("service", JsonValue.of(id)), outcome));
             }
         } catch (ProtocolException e) {
             outcome.succeeded(error(400, e.getMessage()));
@@ -167,7 +184,9 @@ final class SimulatedService {
         return new Outcome<>() {
             @Override
             public void succeeded(T value) {
-                after(LATENCY, () -> outcome.succeeded(new Http.Response(200, form.apply(value).toJson(), 0)));
+                String body = form.apply(value).toJson();
+                traffic += body.length();
+                after(LATENCY, () -> outcome.succeeded(new Http.Response(200, body, 0)));
             }
 
             @Override
@@ -251,7 +270,7 @@ final class SimulatedService {
 
                             @Override
                             public void closed(Failure why) {
-                                drop(1003, why.message());
+                                drop(why.retryable() ? 1013 : 1003, why.message());
                             }
                         });
             } catch (ProtocolException e) {
@@ -275,6 +294,7 @@ final class SimulatedService {
         }
 
         private void deliver(String message) {
+            traffic += message.length();
             after(LATENCY, () -> {
                 if (!lost && !over) {
                     listener.received(message);
