@@ -33,6 +33,7 @@ final class Sender implements AutoCloseable {
     private static final int MAX_BODY = 65_536;
 
     private final TargetPolicy policy;
+    private final int timeoutMillis;
     private final Vertx vertx;
     private final HttpClient client;
 
@@ -46,6 +47,12 @@ final class Sender implements AutoCloseable {
     record Result(int status, long retrySeconds, @Nullable String error) {}
 
     Sender(TargetPolicy policy, HttpClientOptions options) {
+        this(policy, options, TIMEOUT_MILLIS);
+    }
+
+    /** @param timeoutMillis how long a receiver has to respond */
+    Sender(TargetPolicy policy, HttpClientOptions options, int timeoutMillis) {
+        this.timeoutMillis = timeoutMillis;
         this.policy = policy;
         vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(RESOLVERS));
         client = vertx.createHttpClient(options.setKeepAlive(false).setConnectTimeout(CONNECT_MILLIS)
@@ -59,13 +66,18 @@ final class Sender implements AutoCloseable {
      * @param attempt selects one of several addresses
      */
     CompletionStage<Result> send(URI url, Map<String, String> headers, String body, int attempt) {
-        return vertx.executeBlocking(() -> policy.addresses(url), false)
-                .compose(addresses -> request(url, headers, body, addresses.get(attempt % addresses.size())))
-                .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        Future<HttpClientRequest> connected = vertx.executeBlocking(() -> policy.addresses(url), false)
+                .compose(addresses -> request(url, headers, addresses.get(attempt % addresses.size())));
+        return connected.compose(request -> request.send(Buffer.buffer(body)).map(response -> {
+            discard(request, response);
+            return result(response);
+        })).timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+                // A timeout does not end the request, whose connection would keep its place in the pool.
+                .onFailure(failure -> connected.onSuccess(request -> request.connection().close()))
                 .otherwise(failure -> new Result(0, 0, describe(failure))).toCompletionStage();
     }
 
-    private Future<Result> request(URI url, Map<String, String> headers, String body, InetAddress address) {
+    private Future<HttpClientRequest> request(URI url, Map<String, String> headers, InetAddress address) {
         boolean encrypted = "https".equalsIgnoreCase(url.getScheme());
         int port = url.getPort() > 0 ? url.getPort() : encrypted ? 443 : 80;
         String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
@@ -74,10 +86,7 @@ final class Sender implements AutoCloseable {
                 .setPort(port).setURI(url.getRawQuery() == null ? path : path + "?" + url.getRawQuery())
                 .setFollowRedirects(false);
         headers.forEach(options::putHeader);
-        return client.request(options).compose(request -> request.send(Buffer.buffer(body)).map(response -> {
-            discard(request, response);
-            return result(response);
-        }));
+        return client.request(options);
     }
 
     /* The body is not needed, and can have any length. */
