@@ -2,6 +2,8 @@ package dev.thalweg.service;
 
 import dev.thalweg.service.internal.cli.ServiceCommand;
 import dev.thalweg.service.settings.Settings;
+import java.security.Security;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -14,11 +16,17 @@ import picocli.CommandLine.Mixin;
  */
 @Command(name = "thalweg-service", mixinStandardHelpOptions = true, version = "0.1.0-SNAPSHOT", sortOptions = false, description = "The Thalweg service.")
 public final class Main implements Callable<Integer> {
+    private static final String DNS_SECONDS = "networkaddress.cache.ttl";
+
     @Mixin
     private ServiceCommand service = new ServiceCommand();
 
     /** Starts the service, or runs the command that the arguments name. */
     public static void main(String[] arguments) {
+        if (Security.getProperty(DNS_SECONDS) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            // Hosted databases switch over by changing the address of their name, which the JVM would keep for 30 s.
+            Security.setProperty(DNS_SECONDS, "5");
+        }
         int status = run(arguments, System.getenv());
         if (status != 0) {
             System.exit(status);
@@ -28,6 +36,7 @@ public final class Main implements Callable<Integer> {
     /** Does the same with other environment variables, and returns the exit status. */
     static int run(String[] arguments, Map<String, String> environment) {
         Main main = new Main();
+        main.service.useArguments(List.of(arguments));
         return new Settings(new CommandLine(main), environment).run(arguments, main.service::useEnvironment);
     }
 

@@ -1,9 +1,9 @@
 package dev.thalweg.journals;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 
 /** The differences between the supported databases. */
 enum SqlDialect {
@@ -40,10 +40,20 @@ enum SqlDialect {
         @Override
         void open(Connection connection) throws SQLException {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-            try (Statement statement = connection.createStatement()) {
-                // Otherwise two processes that open a new database simultaneously would both create the tables.
-                statement.execute("SELECT pg_advisory_xact_lock(6017432719)");
+        }
+
+        @Override
+        void createTables(Statement statement) throws SQLException {
+            // A standby server and a role that can only read refuse even CREATE TABLE IF NOT EXISTS.
+            try (ResultSet count = statement.executeQuery("SELECT count(*) FROM pg_tables WHERE schemaname ="
+                    + " current_schema() AND tablename IN ('thalweg_stream', 'thalweg_record')")) {
+                if (count.next() && count.getInt(1) == 2) {
+                    return;
+                }
             }
+            // Otherwise two processes that open a new database simultaneously would both create the tables.
+            statement.execute("SELECT pg_advisory_xact_lock(6017432719)");
+            super.createTables(statement);
         }
     };
 
@@ -65,12 +75,12 @@ enum SqlDialect {
     /** Initializes a new connection. */
     abstract void open(Connection connection) throws SQLException;
 
-    /** Returns the statements that create missing tables. */
-    List<String> tables() {
-        return List.of("CREATE TABLE IF NOT EXISTS thalweg_stream (id " + key + ", name TEXT NOT NULL UNIQUE,"
+    /** Creates missing tables. */
+    void createTables(Statement statement) throws SQLException {
+        statement.execute("CREATE TABLE IF NOT EXISTS thalweg_stream (id " + key + ", name TEXT NOT NULL UNIQUE,"
                 + " truncated INTEGER NOT NULL, version INTEGER NOT NULL, snapshot_version INTEGER,"
-                + " snapshot_sum INTEGER, snapshot " + bytes + ")",
-                "CREATE TABLE IF NOT EXISTS thalweg_record (stream BIGINT NOT NULL, version INTEGER NOT NULL,"
-                        + " sum INTEGER NOT NULL, bytes " + bytes + " NOT NULL, PRIMARY KEY (stream, version))");
+                + " snapshot_sum INTEGER, snapshot " + bytes + ")");
+        statement.execute("CREATE TABLE IF NOT EXISTS thalweg_record (stream BIGINT NOT NULL, version INTEGER NOT NULL,"
+                + " sum INTEGER NOT NULL, bytes " + bytes + " NOT NULL, PRIMARY KEY (stream, version))");
     }
 }

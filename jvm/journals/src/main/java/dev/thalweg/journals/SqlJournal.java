@@ -87,7 +87,7 @@ public final class SqlJournal implements BlockingJournal {
 
     /**
      * Opens a journal in a PostgreSQL database. Commits are as durable as the server's configuration guarantees
-     * ({@code synchronous_commit}, on by default).
+     * ({@code synchronous_commit}, on by default). If the tables exist, a read-only connection is sufficient to read.
      *
      * @param source provides connections, preferably pooled. One is used as long as it works, and up to
      *               {@value #READERS} more while streams are read
@@ -303,8 +303,12 @@ public final class SqlJournal implements BlockingJournal {
         }
     }
 
-    /* A connection is not reused after a failure. */
+    /*
+     * A connection is not reused after a failure. One to PostgreSQL may have been lost or become read-only at any time since
+     * the last transaction, so the work is repeated with a new one, unless it may have been committed.
+     */
     private <T extends @Nullable Object> T inTransaction(Work<T> work) throws IOException {
+        boolean repeatable = connection != null && dialect == SqlDialect.POSTGRESQL;
         try {
             Connection open = connection;
             if (open == null) {
@@ -313,6 +317,7 @@ public final class SqlJournal implements BlockingJournal {
                 prepare(open);
             }
             T done = work.run(open);
+            repeatable = false;
             open.commit();
             return done;
         } catch (SQLException e) {
@@ -320,6 +325,9 @@ public final class SqlJournal implements BlockingJournal {
                 close();
             } catch (IOException inner) {
                 e.addSuppressed(inner);
+            }
+            if (repeatable) {
+                return inTransaction(work);
             }
             throw new IOException(e.getMessage(), e);
         }
@@ -334,9 +342,7 @@ public final class SqlJournal implements BlockingJournal {
             dialect.open(open);
         }
         try (Statement statement = open.createStatement()) {
-            for (String table : dialect.tables()) {
-                statement.execute(table);
-            }
+            dialect.createTables(statement);
         }
         open.commit();
     }

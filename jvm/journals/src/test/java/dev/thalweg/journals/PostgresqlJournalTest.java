@@ -10,6 +10,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,10 +48,22 @@ class PostgresqlJournalTest extends SqlJournalContract {
                 statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
                         + " WHERE pid <> pg_backend_pid() AND backend_type = 'client backend'");
             }
-            assertThatThrownBy(() -> journal.write(List.of(append("lost", 1, "two")))).isInstanceOf(IOException.class);
-            assertThat(journal.extent("lost")).isEqualTo(new StreamExtent(0, 1));
             assertThat(journal.write(List.of(append("lost", 1, "two"))).get(0).extent())
                     .isEqualTo(new StreamExtent(0, 2));
+        }
+    }
+
+    @Test
+    void readsWithoutThePermissionToWrite() throws Exception {
+        try (SqlJournal journal = open()) {
+            journal.write(List.of(append("read-only", 0, "one")));
+        }
+        DataSource readOnly = server.getPostgresDatabase(Map.of("options", "-c default_transaction_read_only=on"));
+        try (SqlJournal journal = SqlJournal.postgresql(readOnly)) {
+            assertThat(journal.streams("read-")).containsExactly("read-only");
+            assertThatThrownBy(() -> journal.write(List.of(append("read-only", 1, "two"))))
+                    .isInstanceOf(IOException.class).hasMessageContaining("read-only transaction");
+            assertThat(journal.extent("read-only")).isEqualTo(new StreamExtent(0, 1));
         }
     }
 }

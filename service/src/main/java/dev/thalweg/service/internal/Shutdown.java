@@ -31,6 +31,8 @@ public final class Shutdown {
         /** {@code /live} and {@code /metrics}, which are answered for as long as possible. */
         OPERATIONS,
         METRICS,
+        /** The row in the database that shows other services that this one is running. */
+        OTHER_SERVICES,
         /** The folder or the database. */
         STORAGE
     }

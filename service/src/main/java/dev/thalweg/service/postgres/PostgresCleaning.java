@@ -158,20 +158,21 @@ final class PostgresCleaning {
         });
     }
 
-    /* The database ends the reservation when the connection is lost, for example because this process was killed. */
+    /*
+     * The lock belongs to a transaction, because a pooler keeps a session only for that long. The database ends it when the
+     * connection is lost, for example because this process was killed.
+     */
     @Nullable
     AutoCloseable reserve() throws StoreException {
         Connection connection = null;
         try {
             connection = database.connect();
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("SELECT pg_try_advisory_lock(" + RESERVATION
-                            + ", hashtext(current_schema()))")) {
-                if (row.next() && row.getBoolean(1)) {
-                    return connection;
-                }
+            connection.setAutoCommit(false);
+            if (tryLock(connection)) {
+                Connection holder = connection;
+                return () -> end(holder);
             }
-            connection.close();
+            end(connection);
             return null;
         } catch (SQLException e) {
             try {
@@ -182,6 +183,26 @@ final class PostgresCleaning {
                 e.addSuppressed(inner);
             }
             throw new StoreException("cannot reserve the deletion of old data: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean tryLock(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            // Otherwise the transaction could keep its snapshot, and VACUUM could not remove the deleted rows.
+            statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            boolean locked;
+            try (ResultSet row = statement.executeQuery(
+                    "SELECT pg_try_advisory_xact_lock(" + RESERVATION + ", hashtext(current_schema()))")) {
+                locked = row.next() && row.getBoolean(1);
+            }
+            statement.execute("SET LOCAL idle_in_transaction_session_timeout = 0");
+            return locked;
+        }
+    }
+
+    private static void end(Connection connection) throws SQLException {
+        try (connection) {
+            connection.rollback();
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  * append that is already the last one is recognized by its message.
  */
 final class PostgresCommits implements AutoCloseable {
-    /** Opens a connection for writing. */
-    @FunctionalInterface
-    interface Opener {
-        Connection open() throws SQLException;
-    }
-
     private static final System.Logger LOG = System.getLogger(PostgresCommits.class.getName());
     private static final int RETRY_MILLIS = 200;
 
@@ -39,7 +32,7 @@ final class PostgresCommits implements AutoCloseable {
         this.ownership = ownership;
         this.availability = availability;
         patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMillis);
-        writer = new PostgresWriter(opener.open(), ownership);
+        writer = new PostgresWriter(opener.getConnection(), ownership);
     }
 
     synchronized void write(List<StoreWrite> group) throws StoreException {
@@ -58,7 +51,7 @@ final class PostgresCommits implements AutoCloseable {
     private boolean attempt(List<StoreWrite> group, boolean repeated, long end) throws StoreException {
         PostgresWriter current = null;
         try {
-            current = writer == null ? new PostgresWriter(opener.open(), ownership) : writer;
+            current = writer == null ? new PostgresWriter(opener.getConnection(), ownership) : writer;
             writer = current;
             if (!repeated || !current.contains(group)) {
                 current.write(group);

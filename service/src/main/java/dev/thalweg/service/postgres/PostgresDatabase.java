@@ -2,6 +2,7 @@ package dev.thalweg.service.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.thalweg.server.storage.StoreException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,44 +12,94 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
-import org.postgresql.ds.PGSimpleDataSource;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.Nullable;
 
-/** A PostgreSQL database with the tables of a service. */
+/**
+ * A PostgreSQL database with the tables of a service. All its connections commit synchronously, also through a pooler
+ * such as PgBouncer, and are replaced after a switchover.
+ */
 public final class PostgresDatabase implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(PostgresDatabase.class.getName());
-    private static final int CONNECT_SECONDS = 5;
-    /* A server that does not answer for this long is considered lost. */
-    private static final int ANSWER_SECONDS = 60;
     private static final int POOL_SIZE = 16;
     private static final int START_SECONDS = 60;
+    /* A release does not start if this history has a migration that it does not know. */
+    private static final String MIGRATIONS = "classpath:dev/thalweg/service/postgres/migrations";
+    private static final String HISTORY = "document_migration";
+    /* Changes with which earlier releases keep working, so that their nodes can restart during an upgrade. */
+    private static final String ADDITIONS = "classpath:dev/thalweg/service/postgres/additions";
+    private static final String HISTORY_OF_ADDITIONS = "addition_migration";
+    /* Identifies migrations among the advisory locks of a database. */
+    private static final long MIGRATING = 0x7468_616c_6d69_6772L;
 
     private final PostgresSettings settings;
+    private final Schemas schemas;
+    private final boolean writing;
+    private final ServerWatch watch = new ServerWatch(this::evict);
+    private final Connections connections;
     private final HikariDataSource pool;
+    private volatile @Nullable Runnable eviction;
 
-    private PostgresDatabase(PostgresSettings settings) {
+    private PostgresDatabase(PostgresSettings settings, Schemas schemas, boolean writing) throws SQLException {
         this.settings = settings;
+        this.schemas = schemas;
+        this.writing = writing;
+        connections = new Connections(settings, schemas.tables(), writing, watch);
         HikariConfig config = new HikariConfig();
         config.setPoolName("thalweg");
-        config.setDataSource(source(settings, ANSWER_SECONDS));
+        config.setDataSource((Opener) connections::open);
         config.setMaximumPoolSize(POOL_SIZE);
         config.setMinimumIdle(1);
-        config.setConnectionTimeout(TimeUnit.SECONDS.toMillis(CONNECT_SECONDS));
+        config.setConnectionTimeout(connections.connectMillis());
+        config.setExceptionOverride(new SQLExceptionOverride() {
+            @java.lang.Override
+            public SQLExceptionOverride.Override adjudicate(SQLException error) {
+                if (SqlErrors.isReadOnly(error)) {
+                    watch.refused();
+                    evict();
+                }
+                return SQLExceptionOverride.Override.CONTINUE_EVICT;
+            }
+        });
         pool = new HikariDataSource(config);
+        eviction = pool.getHikariPoolMXBean()::softEvictConnections;
+    }
+
+    private void evict() {
+        Runnable ready = eviction;
+        if (ready != null) {
+            ready.run();
+        }
     }
 
     /**
      * Connects to a database, and creates or updates the tables of documents. Waits for a server that is starting.
      *
-     * @throws StoreException if the server cannot be reached, rejects the user, or has tables of a later release
+     * @throws StoreException if the server cannot be reached, rejects the user, or has tables of a later release, or if
+     *             the encoding of the database is not UTF-8
      */
     public static PostgresDatabase open(PostgresSettings settings) throws StoreException {
+        return open(settings, true);
+    }
+
+    /**
+     * Connects to a database that a service has used, without changing it. A standby server, or a role that can only
+     * read, is sufficient.
+     *
+     * @throws StoreException if the server cannot be reached or rejects the user, or if the database has no tables of a
+     *             service or those of a later release
+     */
+    public static PostgresDatabase openForReading(PostgresSettings settings) throws StoreException {
+        return open(settings, false);
+    }
+
+    private static PostgresDatabase open(PostgresSettings settings, boolean writing) throws StoreException {
         try {
-            awaitStart(settings);
-            PostgresDatabase database = new PostgresDatabase(settings);
+            PostgresDatabase database = new PostgresDatabase(settings, inspect(settings, writing), writing);
             try {
-                database.migrate("classpath:dev/thalweg/service/postgres/migrations", "document_migration");
+                database.prepare();
                 return database;
-            } catch (StoreException | RuntimeException e) {
+            } catch (StoreException | SQLException | RuntimeException e) {
                 database.close();
                 throw e;
             }
@@ -57,17 +108,28 @@ public final class PostgresDatabase implements AutoCloseable {
         }
     }
 
-    private static void awaitStart(PostgresSettings settings) throws SQLException {
+    /* Checks whether the database is suitable, and finds the tables. */
+    private static Schemas inspect(PostgresSettings settings, boolean writing) throws SQLException, StoreException {
+        Schemas named = Schemas.named(settings);
+        Connections source = new Connections(settings, named.tables(), writing, (opened, server, writable) -> {
+        });
+        try (Connection connection = awaitStart(source, settings)) {
+            Schemas schemas = named.locate(connection);
+            if (writing) {
+                requireSafe(connection, settings);
+            } else if (!schemas.areUsed(connection)) {
+                throw new StoreException("No service has used the schema " + schemas.tables() + " of " + settings
+                        + ". Check the name of the database and the parameter currentSchema.");
+            }
+            return schemas;
+        }
+    }
+
+    private static Connection awaitStart(Connections source, PostgresSettings settings) throws SQLException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         while (true) {
-            try (Connection connection = source(settings, ANSWER_SECONDS).getConnection();
-                    Statement statement = connection.createStatement();
-                    ResultSet unsafe = statement.executeQuery("SELECT 1 WHERE current_setting('fsync') = 'off'")) {
-                if (unsafe.next()) {
-                    LOG.log(System.Logger.Level.WARNING, "The database has fsync=off in its configuration, so that it"
-                            + " can lose operations when its machine fails");
-                }
-                return;
+            try {
+                return source.open();
             } catch (SQLException e) {
                 if (!SqlErrors.isStarting(e) || System.nanoTime() > end) {
                     throw e;
@@ -83,21 +145,46 @@ public final class PostgresDatabase implements AutoCloseable {
         }
     }
 
-    private static PGSimpleDataSource source(PostgresSettings settings, int answerSeconds) {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setURL(settings.url());
-        if (settings.user() != null) {
-            source.setUser(settings.user());
+    private static void requireSafe(Connection connection, PostgresSettings settings)
+            throws SQLException, StoreException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement
+                        .executeQuery("SELECT current_setting('server_encoding'), current_setting('fsync')")) {
+            row.next();
+            if (!row.getString(1).equals("UTF8")) {
+                throw new StoreException("The database " + settings + " has the encoding " + row.getString(1)
+                        + ", but documents need UTF8. Create one with CREATE DATABASE thalweg ENCODING 'UTF8'"
+                        + " TEMPLATE template0. The commands backup and restore can move existing documents there.");
+            }
+            if (row.getString(2).equals("off")) {
+                LOG.log(System.Logger.Level.WARNING, "The database has fsync=off in its configuration, so that it"
+                        + " can lose operations when its machine fails");
+            }
         }
-        if (settings.password() != null) {
-            source.setPassword(settings.password());
+    }
+
+    private void prepare() throws SQLException, StoreException {
+        if (!writing) {
+            try {
+                flyway(schemas.history(), MIGRATIONS, HISTORY).load().validate();
+            } catch (FlywayException e) {
+                throw new StoreException("cannot read the tables in " + settings + ": " + e.getMessage(), e);
+            }
+            return;
         }
-        source.setCurrentSchema(settings.schema());
-        source.setApplicationName("thalweg");
-        source.setConnectTimeout(CONNECT_SECONDS);
-        source.setSocketTimeout(answerSeconds);
-        source.setTcpKeepAlive(true);
-        return source;
+        // Flyway's own lock does not cover its decision whether a schema is new.
+        try (Connection lock = connections.openWithoutTimeout(); Statement statement = lock.createStatement()) {
+            lock.setAutoCommit(false);
+            statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ");"
+                    + " SET LOCAL idle_in_transaction_session_timeout = 0");
+            try {
+                migrate(flyway(schemas.history(), MIGRATIONS, HISTORY));
+                migrate(flyway(schemas.tables(), ADDITIONS, HISTORY_OF_ADDITIONS).ignoreMigrationPatterns("*:future"));
+            } finally {
+                lock.rollback();
+            }
+        }
+        watch.start((Opener) connections::open);
     }
 
     /**
@@ -107,15 +194,23 @@ public final class PostgresDatabase implements AutoCloseable {
      * @param history the table that records which migrations were applied; one for each location
      */
     public void migrate(String location, String history) throws StoreException {
+        migrate(flyway(schemas.history(), location, history));
+    }
+
+    private void migrate(FluentConfiguration flyway) throws StoreException {
         try {
-            // Building an index of a large table can take any time.
-            var unused = Flyway.configure(PostgresDatabase.class.getClassLoader()).dataSource(source(settings, 0))
-                    .schemas(settings.schema()).table(history).locations(location)
-                    .failOnMissingLocations(true).baselineOnMigrate(true).baselineVersion("0")
-                    .ignoreMigrationPatterns(new String[0]).load().migrate();
+            var unused = flyway.load().migrate();
         } catch (FlywayException e) {
             throw new StoreException("cannot create or update the tables in " + settings + ": " + e.getMessage(), e);
         }
+    }
+
+    private FluentConfiguration flyway(String schema, String location, String history) {
+        // Building an index of a large table can take any time.
+        return Flyway.configure(PostgresDatabase.class.getClassLoader())
+                .dataSource((Opener) connections::openWithoutTimeout).schemas(schema).table(history)
+                .locations(location).failOnMissingLocations(true).baselineOnMigrate(true).baselineVersion("0")
+                .ignoreMigrationPatterns(new String[0]);
     }
 
     /** Returns pooled connections. */
@@ -123,35 +218,27 @@ public final class PostgresDatabase implements AutoCloseable {
         return pool;
     }
 
-    /**
-     * Opens a connection for writing documents. Its commits are on the server's disk, even if the server's configuration
-     * says otherwise.
-     */
+    /** Opens a connection that is not part of the pool. */
     Connection connect() throws SQLException {
-        Connection connection = source(settings, ANSWER_SECONDS).getConnection();
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SELECT set_config('synchronous_commit', 'on', false)"
-                    + " WHERE current_setting('synchronous_commit') = 'off'");
-            return connection;
-        } catch (SQLException e) {
-            connection.close();
-            throw e;
-        }
+        return connections.open();
     }
 
-    /** Throws an exception unless the server accepts some megabytes of new data. */
+    /** Throws an exception unless the server accepts some megabytes of new data, or only responds if it is read. */
     void probe() throws SQLException {
         try (Connection connection = connect(); Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            // Unlogged, so that the probe does not fill the disk with its own log.
-            statement.execute("CREATE UNLOGGED TABLE space_probe AS"
-                    + " SELECT repeat('x', 1000) AS text FROM generate_series(1, 8000)");
-            connection.rollback();
+            if (writing) {
+                connection.setAutoCommit(false);
+                // Unlogged, so that the probe does not fill the disk with its own log.
+                statement.execute("CREATE UNLOGGED TABLE space_probe AS"
+                        + " SELECT repeat('x', 1000) AS text FROM generate_series(1, 8000)");
+                connection.rollback();
+            }
         }
     }
 
     @Override
     public void close() {
         pool.close();
+        watch.close();
     }
 }

@@ -11,8 +11,12 @@ final class SqlErrors {
     static boolean isOutage(SQLException error) {
         String state = state(error);
         return state != null && (state.startsWith("08") || state.startsWith("57P0") || state.equals("53300")
-        // A connection to a former primary server.
-                || state.equals("25006"));
+                || isReadOnly(error));
+    }
+
+    /** Returns whether a change was sent to a standby server, or to a database that is read-only for a while. */
+    static boolean isReadOnly(SQLException error) {
+        return "25006".equals(state(error));
     }
 
     /** Returns whether the server has been started but does not accept connections yet. */

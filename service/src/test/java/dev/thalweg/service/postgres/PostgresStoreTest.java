@@ -117,16 +117,6 @@ class PostgresStoreTest {
     }
 
     @Test
-    void neverShowsPasswords() {
-        assertThat(new PostgresSettings("jdbc:postgresql://127.0.0.1/db", "user", "secret").toString())
-                .doesNotContain("secret");
-        assertThatThrownBy(() -> new PostgresSettings("jdbc:postgresql://127.0.0.1/db?password=secret", null, null))
-                .hasMessageContaining("must not contain the password").hasMessageNotContaining("secret");
-        assertThatThrownBy(() -> new PostgresSettings("jdbc:postgresql://user:secret@127.0.0.1/db", null, null))
-                .hasMessageContaining("must be like jdbc:postgresql:").hasMessageNotContaining("secret");
-    }
-
-    @Test
     void onlyOneServiceDeletesOldData() throws Exception {
         try (AutoCloseable reservation = first.reserveCleaning()) {
             assertThat(reservation).isNotNull();

@@ -3,11 +3,16 @@ package dev.thalweg.service.postgres;
 import dev.thalweg.testkit.process.ChildProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A PostgreSQL server of its own, which can be stopped, killed and started again with the same data. */
 final class RestartableServer implements AutoCloseable {
@@ -28,6 +33,34 @@ final class RestartableServer implements AutoCloseable {
     void start() throws IOException {
         running = EmbeddedPostgres.builder().setDataDirectory(folder).setCleanDataDirectory(false).setPort(port)
                 .setPGStartupWait(TestDatabase.START).start();
+    }
+
+    int port() {
+        return port;
+    }
+
+    /** Starts a standby server, which replicates this one from now on. */
+    RestartableServer standby(Path copy) throws IOException {
+        stop();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(folder.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        Files.writeString(copy.resolve("standby.signal"), "");
+        Files.writeString(copy.resolve("postgresql.auto.conf"),
+                "primary_conninfo = 'host=127.0.0.1 port=" + port + " user=postgres application_name=standby'\n");
+        start();
+        return new RestartableServer(copy);
+    }
+
+    /** Sends a signal such as STOP or CONT to all its processes. */
+    void signal(String name) throws IOException, InterruptedException {
+        String first = Files.readAllLines(folder.resolve("postmaster.pid")).getFirst();
+        new ProcessBuilder("kill", "-" + name, first).start().waitFor();
+        List<String> command = new ArrayList<>(List.of("kill", "-" + name));
+        ProcessHandle.of(Long.parseLong(first)).orElseThrow().children().forEach(child -> command.add("" + child.pid()));
+        new ProcessBuilder(command).start().waitFor();
     }
 
     void stop() throws IOException {

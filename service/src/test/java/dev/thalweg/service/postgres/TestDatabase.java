@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** New databases on a PostgreSQL server that all tests of this JVM share. It stops with the JVM. */
 public final class TestDatabase {
@@ -19,13 +21,40 @@ public final class TestDatabase {
 
     /** Creates an empty database. */
     public static PostgresSettings create() throws IOException, SQLException {
+        return create("");
+    }
+
+    /** @param options of {@code CREATE DATABASE} */
+    static PostgresSettings create(String options) throws IOException, SQLException {
         String name = "test" + COUNT.incrementAndGet();
         EmbeddedPostgres running = server();
         try (Connection connection = running.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE DATABASE " + name);
+            statement.execute("CREATE DATABASE " + name + " " + options);
         }
         return settings(running.getPort(), name);
+    }
+
+    /** Returns connections without the settings of the service. */
+    static DataSource plain(PostgresSettings settings) {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setURL(settings.url());
+        source.setUser(settings.user());
+        return source;
+    }
+
+    /** Executes a statement and returns the first value of its result, or null. */
+    static String query(DataSource source, String sql) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            return query(connection, sql);
+        }
+    }
+
+    static String query(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute(sql) && statement.getResultSet().next() ? statement.getResultSet().getString(1)
+                    : null;
+        }
     }
 
     static PostgresSettings settings(int port, String name) {

@@ -13,6 +13,11 @@ final class ClusterArguments {
     @Option(names = "--cluster-node", paramLabel = "HOST:PORT", description = "Address of a service of the cluster, or a DNS name for the addresses of several; may be repeated.")
     private List<String> nodes = List.of();
 
+    /** Returns whether this service is a node of a cluster. */
+    boolean enabled() {
+        return address != null;
+    }
+
     /**
      * Returns the configuration, or null without a cluster.
      *

@@ -1,6 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.service.settings.TextFile;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,8 +36,14 @@ final class DatabaseLogin {
     PostgresSettings settings(String url) {
         Map<String, String> file = login == null ? Map.of() : read(login);
         Map<String, String> environment = command == null ? System.getenv() : ServiceCommand.environment(command);
-        return new PostgresSettings(url, file.getOrDefault("user", environment.get(USER)),
-                file.getOrDefault("password", environment.get(PASSWORD)));
+        PostgresUrl parsed = PostgresUrl.parse(url);
+        if (parsed.password() != null && (command == null || ServiceCommand.isVisible(command, url))) {
+            throw new IllegalArgumentException("A URL on the command line must not contain the password, because other"
+                    + " users of the machine could see it. Put the password into the variable " + PASSWORD + ".");
+        }
+        String password = file.getOrDefault("password", environment.get(PASSWORD));
+        return new PostgresSettings(parsed.jdbc(), file.getOrDefault("user", environment.get(USER)),
+                password == null ? parsed.password() : password);
     }
 
     /* Not a properties file, in which backslashes in a password would have a meaning. */

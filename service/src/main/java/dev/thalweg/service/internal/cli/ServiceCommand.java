@@ -30,6 +30,7 @@ import dev.thalweg.service.operations.IdleMemory;
 import dev.thalweg.service.operations.Metrics;
 import dev.thalweg.service.operations.Operations;
 import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.OtherServices;
 import dev.thalweg.service.retention.ServiceSummaries;
 import dev.thalweg.service.webhooks.WebhookOptions;
 import dev.thalweg.service.webhooks.Webhooks;
@@ -60,7 +61,7 @@ public final class ServiceCommand {
     @Mixin
     private ServiceOptions options = new ServiceOptions();
 
-    @Option(names = "--database", paramLabel = "URL", description = "Stores documents in PostgreSQL instead of a folder, for example jdbc:postgresql://db.example.org/thalweg.")
+    @Option(names = "--database", paramLabel = "URL", description = "Stores documents in PostgreSQL instead of a folder, for example postgresql://db.example.org/thalweg or jdbc:postgresql://db.example.org/thalweg.")
     private @Nullable String database;
 
     @Mixin
@@ -92,6 +93,12 @@ public final class ServiceCommand {
     private @Nullable Path config;
 
     private Map<String, String> environment = System.getenv();
+    private List<String> visible = List.of();
+
+    /** Sets the arguments of the process, which other users of the machine can read. */
+    public void useArguments(List<String> arguments) {
+        visible = arguments;
+    }
 
     /** Sets the environment variables, with the secrets of all other sources. */
     public void useEnvironment(Map<String, String> variables) {
@@ -100,12 +107,21 @@ public final class ServiceCommand {
 
     /** Returns those variables for a command or subcommand. */
     static Map<String, String> environment(CommandSpec command) {
+        return of(command).environment;
+    }
+
+    /** Returns whether a text is on the command line, and not from a variable or a file. */
+    static boolean isVisible(CommandSpec command, String text) {
+        return of(command).visible.stream().anyMatch(argument -> argument.contains(text));
+    }
+
+    private static ServiceCommand of(CommandSpec command) {
         for (CommandSpec mixin : command.root().mixins().values()) {
             if (mixin.userObject() instanceof ServiceCommand service) {
-                return service.environment;
+                return service;
             }
         }
-        return System.getenv();
+        return new ServiceCommand();
     }
 
     /** Starts the service, and returns the exit status: 0 if it runs. */
@@ -206,6 +222,9 @@ public final class ServiceCommand {
             throws StoreException, ServerException, IOException, SQLException {
         Storage storage = postgres == null ? Storage.folder(options.folder()) : Storage.database(postgres);
         shutdown.add(Part.STORAGE, storage);
+        if (postgres != null) {
+            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables(), cluster.enabled()));
+        }
         BlockingJournal journal = storage.journal();
         ServerSettings complete = Levee.addTo(settings);
         if (users != null) {

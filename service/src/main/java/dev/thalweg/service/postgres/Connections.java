@@ -1,0 +1,125 @@
+package dev.thalweg.service.postgres;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import org.postgresql.PGConnection;
+import org.postgresql.PGProperty;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/**
+ * Opens all connections to a database. They use the schema of the service, and their commits are on the server's disk,
+ * even if the server's configuration says otherwise. Thread-safe.
+ */
+final class Connections {
+    /** Is told about each new connection. */
+    @FunctionalInterface
+    interface Observer {
+        /** @param server differs for another server, and after a restart */
+        void opened(Connection connection, String server, boolean writable) throws SQLException;
+    }
+
+    private static final int CONNECT_SECONDS = 5;
+    /* A server that does not answer for this long is considered lost. */
+    private static final int ANSWER_SECONDS = 60;
+    private static final int RECHECK_SECONDS = 3600;
+
+    private final PGSimpleDataSource source = new PGSimpleDataSource();
+    private final int answerSeconds;
+    private final String schema;
+    private final Observer observer;
+
+    /**
+     * @param writing whether only a primary server is acceptable, if the URL has several hosts
+     * @throws SQLException if a parameter of the URL is invalid
+     */
+    Connections(PostgresSettings settings, String schema, boolean writing, Observer observer) throws SQLException {
+        this.schema = schema;
+        this.observer = observer;
+        source.setURL(settings.url());
+        if (settings.user() != null) {
+            source.setUser(settings.user());
+        }
+        if (settings.password() != null) {
+            source.setPassword(settings.password());
+        }
+        Properties given = settings.parameters();
+        // It would become a startup parameter, which PgBouncer refuses.
+        source.setCurrentSchema(null);
+        byDefault(given, PGProperty.APPLICATION_NAME, "thalweg");
+        byDefault(given, PGProperty.TCP_KEEP_ALIVE, true);
+        byDefault(given, PGProperty.CONNECT_TIMEOUT, CONNECT_SECONDS);
+        if (source.getServerNames().length > 1) {
+            byDefault(given, PGProperty.TARGET_SERVER_TYPE, writing ? "primary" : "any");
+            // The driver then waits for a failed host again only when no other one is suitable.
+            byDefault(given, PGProperty.HOST_RECHECK_SECONDS, RECHECK_SECONDS);
+        }
+        answerSeconds = PGProperty.SOCKET_TIMEOUT.isPresent(given) ? PGProperty.SOCKET_TIMEOUT.getInt(given)
+                : ANSWER_SECONDS;
+        // Until the connection is ready, because a server that hangs can still accept it.
+        source.setSocketTimeout(
+                PGProperty.CONNECT_TIMEOUT.isPresent(given) ? PGProperty.CONNECT_TIMEOUT.getInt(given)
+                        : CONNECT_SECONDS);
+    }
+
+    private void byDefault(Properties given, PGProperty property, Object value) {
+        if (!property.isPresent(given)) {
+            source.setProperty(property, value.toString());
+        }
+    }
+
+    /** Returns how long a caller should wait for a new connection, in milliseconds. */
+    long connectMillis() {
+        return TimeUnit.SECONDS.toMillis(Math.max(CONNECT_SECONDS, source.getConnectTimeout()));
+    }
+
+    Connection open() throws SQLException {
+        return open(answerSeconds);
+    }
+
+    /** Opens a connection whose statements can take any time. */
+    Connection openWithoutTimeout() throws SQLException {
+        return open(0);
+    }
+
+    private Connection open(int timeoutSeconds) throws SQLException {
+        Connection connection = source.getConnection();
+        try {
+            Connection prepared = prepare(connection);
+            connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds));
+            return prepared;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private Connection prepare(Connection connection) throws SQLException {
+        PGConnection driver = connection.unwrap(PGConnection.class);
+        try (Statement statement = connection.createStatement()) {
+            boolean direct;
+            String commit;
+            try (ResultSet row = statement.executeQuery("SELECT pg_backend_pid(),"
+                    + " current_setting('synchronous_commit'), extract(epoch FROM pg_postmaster_start_time()),"
+                    + " current_setting('transaction_read_only') = 'off'")) {
+                row.next();
+                // A pooler gives its clients process ids of its own, because it has to forward their cancellations.
+                direct = row.getInt(1) == driver.getBackendPID();
+                // The other values also wait for the server's disk, and some for standby servers.
+                commit = row.getString(2).equals("off") ? "on" : row.getString(2);
+                observer.opened(connection, row.getString(3), row.getBoolean(4));
+            }
+            String set = direct ? "SET " : "SET LOCAL ";
+            String settings = set + "search_path = " + Schemas.quote(schema) + "; " + set + "synchronous_commit = "
+                    + Schemas.quote(commit);
+            if (!direct) {
+                return PoolerConnection.wrap(connection, schema, settings);
+            }
+            statement.execute(settings);
+            return connection;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.thalweg.service.postgres;
+
+import static dev.thalweg.service.postgres.TestDatabase.plain;
+import static dev.thalweg.service.postgres.TestDatabase.query;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.server.storage.StoreException;
+import java.sql.Connection;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Test;
+
+class PostgresDatabaseTest {
+    private static PostgresSettings with(PostgresSettings settings, String query) {
+        return new PostgresSettings(settings.url() + "?" + query, settings.user(), null);
+    }
+
+    /* As the first release does when it starts. */
+    private static Flyway released(PostgresSettings settings, String schema) {
+        return Flyway.configure().dataSource(plain(with(settings, "currentSchema=" + schema))).schemas(schema)
+                .table("document_migration").locations("classpath:dev/thalweg/service/postgres/migrations")
+                .baselineOnMigrate(true).baselineVersion("0").ignoreMigrationPatterns(new String[0]).load();
+    }
+
+    @Test
+    void allConnectionsHaveTheSchemaAndTimeoutOfTheUrlAndCommitSynchronously() throws Exception {
+        PostgresSettings settings = TestDatabase.create();
+        assertThat(query(plain(settings), "SHOW synchronous_commit")).isEqualTo("off");
+        try (PostgresDatabase database = PostgresDatabase
+                .open(with(settings, "currentSchema=Thalweg&socketTimeout=77&ApplicationName=plans"));
+                Connection pooled = database.pool().getConnection();
+                Connection single = database.connect()) {
+            for (Connection connection : new Connection[] {pooled, single}) {
+                assertThat(query(connection, "SHOW synchronous_commit")).isEqualTo("on");
+                assertThat(query(connection, "SHOW application_name")).isEqualTo("plans");
+                assertThat(query(connection, "SELECT current_schema() || count(*) FROM document"))
+                        .isEqualTo("Thalweg0");
+                assertThat(connection.getNetworkTimeout()).isEqualTo(77_000);
+            }
+        }
+        String stronger = "currentSchema=Thalweg&options=-csynchronous_commit%3Dremote_apply";
+        try (PostgresDatabase database = PostgresDatabase.open(with(settings, stronger))) {
+            assertThat(query(database.pool(), "SHOW synchronous_commit")).isEqualTo("remote_apply");
+        }
+    }
+
+    @Test
+    void findsTheTablesThatTheFirstReleasePutIntoASchemaWithoutCapitals() throws Exception {
+        PostgresSettings settings = TestDatabase.create();
+        query(plain(settings), "CREATE SCHEMA Plans");
+        released(settings, "Plans").migrate();
+        query(plain(settings), "INSERT INTO plans.document (tenant, id, created) VALUES ('acme', 'roof', 1)");
+        try (PostgresDatabase database = PostgresDatabase.open(with(settings, "currentSchema=Plans"))) {
+            assertThat(query(database.pool(), "SELECT id FROM document")).isEqualTo("roof");
+            // Its nodes refuse to start if there are migrations that they do not know.
+            assertThat(query(database.pool(), "SELECT max(version) FROM \"Plans\".document_migration")).isEqualTo("3");
+        }
+    }
+
+    @Test
+    void aDatabaseThatIsNotUtf8CanOnlyBeRead() throws Exception {
+        PostgresSettings settings = TestDatabase.create("ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+        DataSource plain = plain(settings);
+        assertThatThrownBy(() -> PostgresDatabase.open(settings)).isInstanceOf(StoreException.class)
+                .hasMessageContaining("has the encoding LATIN1, but documents need UTF8");
+        assertThatThrownBy(() -> PostgresDatabase.openForReading(settings)).isInstanceOf(StoreException.class)
+                .hasMessageContaining("No service has used the schema thalweg");
+        assertThat(query(plain, "SELECT to_regnamespace('thalweg')")).isNull();
+        released(settings, "thalweg").migrate();
+        try (PostgresDatabase database = PostgresDatabase
+                .openForReading(with(settings, "options=-cdefault_transaction_read_only%3Don"));
+                PostgresStore store = new PostgresStore(database)) {
+            assertThat(store.documents(null, 1)).isEmpty();
+        }
+        query(plain, "INSERT INTO thalweg.document_migration"
+                + " VALUES (9, '9', 'later', 'SQL', 'V9__later.sql', 1, 'postgres', now(), 1, true)");
+        assertThatThrownBy(() -> PostgresDatabase.openForReading(settings)).isInstanceOf(StoreException.class)
+                .hasMessageContaining("cannot read the tables");
+    }
+}
