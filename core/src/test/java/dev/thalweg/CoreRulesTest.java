@@ -1,5 +1,6 @@
 package dev.thalweg;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -58,6 +59,7 @@ class CoreRulesTest {
     @Test
     void structuresDoNotSeeEachOther() {
         SlicesRuleDefinition.slices().matching(ROOT + "dds.(*)..").should().notDependOnEachOther()
+                .ignoreDependency(alwaysTrue(), resideInAnyPackage(ROOT + "dds.sequence.internal"))
                 .allowEmptyShould(true)
                 .check(CORE);
     }

@@ -14,6 +14,7 @@ import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tasks.TaskManager;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import java.util.List;
@@ -28,6 +29,6 @@ public final class DataTypes {
                 ConsensusRegisterCollection.TYPE, ConsensusQueue.TYPE, TaskManager.TYPE, PactMap.TYPE,
                 SharedClaims.TYPE,
                 SharedPnCounter.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE, SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE,
-                SharedOrMap.TALLY, SharedOrMap.REGISTER);
+                SharedOrMap.TALLY, SharedOrMap.REGISTER, SharedString.TYPE);
     }
 }

@@ -9,6 +9,7 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.UndoOutcome.Skipped;
@@ -104,6 +105,12 @@ public final class UndoRedoStackManager {
         }
         TallyTracker tracker = new TallyTracker(this, map);
         return tracked(tracker, map.driver().observe(tracker));
+    }
+
+    /** Records this client's edits of a string and of its intervals. */
+    public Subscription track(SharedString string) {
+        StringTracker tracker = new StringTracker(this, string);
+        return tracked(tracker, string.driver().observe(tracker));
     }
 
     /** Returns whether there is a step to undo. */

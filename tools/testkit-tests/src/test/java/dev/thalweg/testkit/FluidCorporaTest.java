@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FluidCorporaTest {
     @ParameterizedTest
     @ValueSource(strings = {"map", "directory", "cell", "counter", "registerCollection", "orderedCollection",
-        "taskManager", "pactMap"})
+        "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
+        "sharedStringObliterate"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = Repository.data().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
         if (!Files.exists(file)) {
@@ -27,7 +28,8 @@ class FluidCorporaTest {
         CorpusFiles.Tally tally = CorpusFiles.play(file, differences::add, count -> {
         });
         assertThat(differences).isEmpty();
-        assertThat(tally.scripts()).isEqualTo(150).isEqualTo(tally.holding());
+        assertThat(tally.scripts()).isEqualTo(tally.holding())
+                .isEqualTo(structure.equals("sharedStringObliterate") ? 149 : 150);
         System.out.println(structure + ": " + tally.holding() + " of " + tally.scripts() + " scripts hold");
         Evidence.record(FluidCorporaTest.class,
                 "Scripts recorded from Fluid's own packages that run identically here", structure,

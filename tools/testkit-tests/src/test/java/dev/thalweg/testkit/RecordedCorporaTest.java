@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordedCorporaTest {
     @ParameterizedTest
     @ValueSource(strings = {"map", "directory", "cell", "counter", "registerCollection", "orderedCollection",
-        "taskManager", "pactMap"})
+        "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
+        "sharedStringObliterate"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = Repository.root()
                 .resolve("tools/testkit-tests/src/test/resources/corpora/" + structure + ".jsonl.gz");

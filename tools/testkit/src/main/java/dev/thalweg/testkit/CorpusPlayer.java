@@ -1,5 +1,6 @@
 package dev.thalweg.testkit;
 
+import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
@@ -73,8 +74,26 @@ public final class CorpusPlayer {
                 return "step " + i + " " + step.toJson().with("a", expected.require("a")).toJson() + ": " + difference;
             }
         }
-        String log = differ("log", record.require("log"), player.log());
+        String log = differ("log", model.comparable(JsonObject.EMPTY, "log", record.require("log")),
+                model.comparable(JsonObject.EMPTY, "log", player.log()));
+        if (log == null && !model.canonicalOperations()) {
+            log = differ("the state after the recorded log", record.object("final").require("state"),
+                    read(model, record.array("log")));
+        }
         return log == null ? end(model, player, record.object("final")) : log;
+    }
+
+    private static <C extends SharedObject<?, ?>> JsonValue read(StructureModel<C> model, JsonArray log)
+            throws ProtocolException {
+        C reader = model.type().create("channel", "reader");
+        for (JsonValue value : log.values()) {
+            for (JsonValue contents : Fields.array(value, "contents").values()) {
+                reader.driver().process(contents, new OperationContext((int) Fields.number(value, "seq"),
+                        (int) Fields.number(value, "refSeq"), (int) Fields.number(value, "msn"),
+                        Fields.string(value, "client")), null);
+            }
+        }
+        return model.shared(model.state(reader));
     }
 
     private static @Nullable String compare(StructureModel<?> model, JsonObject expected, JsonObject actual) {
@@ -88,7 +107,7 @@ public final class CorpusPlayer {
     }
 
     private static @Nullable JsonValue outcome(StructureModel<?> model, JsonObject step, String name) {
-        JsonValue outcome = step.get(name);
+        JsonValue outcome = model.comparable(step, name, step.get(name));
         return name.equals("events") && outcome instanceof JsonArray events ? model.withoutRepetitions(events)
                 : outcome;
     }

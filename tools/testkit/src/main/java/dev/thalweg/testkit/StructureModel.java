@@ -150,6 +150,21 @@ public interface StructureModel<C extends SharedObject<?, ?>> {
         return step;
     }
 
+    /**
+     * Returns the part of an outcome in which a recording and its replay must agree; by default all of it.
+     *
+     * @param step the step with the outcome, or an empty object for the log
+     * @param name the field of the outcome, or {@code log}
+     */
+    default @Nullable JsonValue comparable(JsonObject step, String name, @Nullable JsonValue outcome) {
+        return outcome;
+    }
+
+    /** Returns whether a replay sends exactly the recorded operations. If not, these are applied to another replica. */
+    default boolean canonicalOperations() {
+        return true;
+    }
+
     /** Returns whether replicas with equal states write byte-identical summaries. */
     default boolean canonicalSummary() {
         return true;

@@ -22,7 +22,8 @@ public final class Subjects {
                 return subject;
             }
         }
-        return null;
+        StructureModel<?> variant = Models.find(name);
+        return variant == null ? null : new Structure(variant);
     }
 
     /** Returns the names of all subjects, separated by commas. */

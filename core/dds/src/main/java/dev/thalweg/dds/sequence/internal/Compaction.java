@@ -1,0 +1,155 @@
+package dev.thalweg.dds.sequence.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Forgets the history before the window: removes tombstones, and joins runs that no longer differ. */
+final class Compaction {
+    /* Joining copies text, so runs are joined only up to this length. */
+    private static final int MAX_JOINED = 256;
+
+    private final RunTree tree;
+    private final Markers markers;
+    private final List<Node> leaves = new ArrayList<>();
+
+    Compaction(RunTree tree, Markers markers) {
+        this.tree = tree;
+        this.markers = markers;
+    }
+
+    /** Marks a set as expired and queues its runs for {@link #run}. */
+    void expire(RunSet set) {
+        set.expired = true;
+        for (int i = 0; i < set.size(); i++) {
+            Node leaf = set.get(i).parent;
+            if (leaf != null && !leaf.queued) {
+                leaf.queued = true;
+                leaves.add(leaf);
+            }
+        }
+        set.clear();
+    }
+
+    void run() {
+        for (int i = 0; i < leaves.size(); i++) {
+            Node leaf = leaves.get(i);
+            leaf.queued = false;
+            while (leaf != null && leaf.count > 0) {
+                dropTombstones(leaf);
+                joinRuns(leaf);
+                leaf = tree.rebalance(leaf);
+            }
+        }
+        leaves.clear();
+    }
+
+    private void dropTombstones(Node leaf) {
+        for (int i = 0; i < leaf.count; i++) {
+            Run run = (Run) leaf.items[i];
+            if (run.anchors != null && obsolete(run)) {
+                moveAnchors(run);
+            }
+        }
+        int kept = 0;
+        int dropped = 0;
+        for (int i = 0; i < leaf.count; i++) {
+            Run run = (Run) leaf.items[i];
+            if (obsolete(run)) {
+                dropped += run.sequenced;
+                run.parent = null;
+                markers.remove(run);
+            } else {
+                forgetExpired(run);
+                leaf.set(kept++, run);
+            }
+        }
+        leaf.truncate(kept);
+        leaf.grow(0, 0, -dropped, 0);
+    }
+
+    private static boolean obsolete(Run run) {
+        Stamp removal = run.firstRemoval();
+        return removal != null && removal.expired && run.insertion.expired && Tracked.current(run.tags) == null;
+    }
+
+    /** Moves the anchors of a run that is about to leave the tree to its neighbours. */
+    static void moveAnchors(Run run) {
+        for (Anchor anchor : run.takeAnchors()) {
+            Run to = RunTree.adjacent(run, anchor.forward);
+            while (to != null && obsolete(to)) {
+                to = RunTree.adjacent(to, anchor.forward);
+            }
+            anchor.moveOn(to);
+        }
+    }
+
+    private static void forgetExpired(Run run) {
+        if (run.insertion.expired) {
+            run.insertion = Stamp.OLD;
+        }
+        if (run.annotations != null) {
+            run.annotations = Link.filter(run.annotations, stamp -> !stamp.expired);
+            if (run.annotations == null) {
+                run.oldProperties = run.properties;
+                run.sequencedProperties = run.properties;
+            }
+        }
+        if (run.tags != null) {
+            run.tags = Tracked.current(run.tags);
+        }
+    }
+
+    private static void joinRuns(Node leaf) {
+        int kept = 0;
+        int from = 0;
+        while (from < leaf.count) {
+            Run first = (Run) leaf.items[from];
+            int length = first.length;
+            int to = from + 1;
+            if (length < MAX_JOINED && plainText(first)) {
+                for (; to < leaf.count; to++) {
+                    Run next = (Run) leaf.items[to];
+                    if (length + next.length > MAX_JOINED || !plainText(next)
+                            || !first.properties.equals(next.properties)) {
+                        break;
+                    }
+                    length += next.length;
+                }
+            }
+            if (to > from + 1) {
+                join(leaf, from, to, length);
+            }
+            leaf.set(kept++, first);
+            from = to;
+        }
+        leaf.truncate(kept);
+    }
+
+    private static boolean plainText(Run run) {
+        return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
+                && run.content instanceof String;
+    }
+
+    private static void join(Node leaf, int from, int to, int length) {
+        Run first = (Run) leaf.items[from];
+        char[] text = new char[length];
+        int at = 0;
+        for (int i = from; i < to; i++) {
+            Run run = (Run) leaf.items[i];
+            ((String) run.content).getChars(run.start, run.start + run.length, text, at);
+            if (run != first) {
+                run.parent = null;
+                if (run.anchors != null) {
+                    for (Anchor anchor : run.takeAnchors()) {
+                        anchor.attach(first, at + anchor.offset);
+                    }
+                }
+            }
+            at += run.length;
+        }
+        first.content = new String(text);
+        first.start = 0;
+        first.length = length;
+        first.recount();
+    }
+}

@@ -1,0 +1,168 @@
+package dev.thalweg.dds.sequence.internal;
+
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the sequenced state of a sequence with its window, for summaries. */
+public final class History {
+    /* Anchors are found by a scan of their run, so long contents are loaded as several runs. */
+    private static final int MAX_LOADED = 4096;
+
+    /** An edit in the window, with a reference sequence number that is not before its start. */
+    public record Message(SequenceEdit edit, String clientId, int reference, int sequenceNumber) {}
+
+    /** Who has inserted or removed units in the window, and when. */
+    public record Author(String clientId, int sequenceNumber) {}
+
+    /** Receives runs. */
+    @FunctionalInterface
+    public interface Visitor {
+        /**
+         * Called for each run.
+         *
+         * @param insertion null if the run is older than the window
+         * @param removals  the oldest first
+         */
+        void visit(Run run, JsonObject properties, @Nullable Author insertion, List<Author> removals);
+    }
+
+    private final Sequence sequence;
+    private final Window window;
+    private final List<Stamp> loaded = new ArrayList<>();
+    private @Nullable Run last;
+
+    /** Gives access to a sequence that is empty, or that is not edited meanwhile. */
+    public History(Sequence sequence) {
+        this.sequence = sequence;
+        this.window = sequence.window;
+        sequence.compact();
+    }
+
+    /** Returns the sequence number at which the window starts. */
+    public int start() {
+        return window.start;
+    }
+
+    /** Returns whether the window has obliterates, which cannot be described by the stamps of units. */
+    public boolean hasObliterates() {
+        return sequence.obliterations.anySequenced();
+    }
+
+    /** Visits the runs of the state at the start of the window. */
+    public void forEachAtStart(Visitor visitor) {
+        for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
+            if (run.insertion.sequenceNumber <= window.start && run.removedAt() > window.start) {
+                visitor.visit(run, run.oldProperties, null, List.of());
+            }
+        }
+    }
+
+    /** Visits the sequenced runs, including the tombstones of the window. */
+    public void forEachSequenced(Visitor visitor) {
+        for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
+            if (run.pending() || run.removedAt() <= window.start) {
+                continue;
+            }
+            List<Author> removals = new ArrayList<>(0);
+            for (Link link = run.removals; link != null; link = link.next) {
+                if (!link.stamp.pending()) {
+                    removals.add(author(link.stamp));
+                }
+            }
+            removals.sort((one, other) -> one.sequenceNumber() - other.sequenceNumber());
+            visitor.visit(run, run.sequencedProperties,
+                    run.insertion.sequenceNumber <= window.start ? null : author(run.insertion), removals);
+        }
+    }
+
+    private static Author author(Stamp stamp) {
+        return new Author(stamp.sender.clientId, stamp.sequenceNumber);
+    }
+
+    /**
+     * Returns the edits of the window. They keep their reference sequence number where possible, because it decides
+     * the place of insertions among tombstones.
+     */
+    public List<Message> messages() {
+        List<Message> messages = new ArrayList<>();
+        for (int i = 0; i < window.size(); i++) {
+            Stamp stamp = window.get(i);
+            int reference = stamp.reference == Stamp.UNKNOWN ? stamp.sequenceNumber - 1
+                    : Math.max(stamp.reference, window.start);
+            List<SequenceEdit> edits = reference == stamp.reference ? stamp.sent()
+                    : Rewriting.in(new View(stamp.sender, reference, false, stamp.order), stamp);
+            for (SequenceEdit edit : edits) {
+                messages.add(new Message(edit, stamp.sender.clientId, reference, stamp.sequenceNumber));
+            }
+        }
+        return messages;
+    }
+
+    /** Begins to load a summary whose window starts at a sequence number. */
+    public void startAt(int sequenceNumber) {
+        window.start = sequenceNumber;
+        window.expiredAt = sequenceNumber;
+        window.newest = sequenceNumber;
+    }
+
+    /** Appends loaded units, with the parameters of {@link Visitor#visit}. */
+    public void append(SequenceEdit.Insert units, @Nullable Author insertion, List<Author> removals) {
+        boolean recent = insertion != null && insertion.sequenceNumber() > window.start;
+        for (Author removal : removals) {
+            if (removal.sequenceNumber() <= window.start) {
+                return;
+            }
+        }
+        int most = recent || !removals.isEmpty() ? units.length() : MAX_LOADED;
+        for (int start = 0; start < units.length(); start += most) {
+            Run run = new Run(units.content(), start, Math.min(most, units.length() - start), units.properties(),
+                    Stamp.OLD);
+            int newest = 0;
+            if (recent && insertion != null) {
+                run.insertion = stamp(units, insertion, run);
+                newest = insertion.sequenceNumber();
+            }
+            for (Author removal : removals) {
+                run.removals = new Link(stamp(new SequenceEdit.Remove(0, 0), removal, run), run.removals);
+                newest = Math.max(newest, removal.sequenceNumber());
+            }
+            sequence.markers.add(run);
+            sequence.tree.insertAfter(last, run, newest);
+            last = run;
+        }
+    }
+
+    private Stamp stamp(SequenceEdit edit, Author author, Run run) {
+        Stamp stamp = new Stamp(edit, Stamp.UNKNOWN);
+        stamp.sequenceNumber = author.sequenceNumber();
+        stamp.sender = new Sender(author.clientId());
+        stamp.order = edit instanceof SequenceEdit.Insert ? 0 : 1;
+        stamp.add(run);
+        loaded.add(stamp);
+        return stamp;
+    }
+
+    /** Ends the loading of units. */
+    public void finish() {
+        loaded.sort((one, other) -> one.sequenceNumber != other.sequenceNumber
+                ? one.sequenceNumber - other.sequenceNumber
+                : one.order - other.order);
+        for (Stamp stamp : loaded) {
+            window.add(stamp, window.sender(stamp.sender.clientId), Stamp.UNKNOWN, stamp.sequenceNumber);
+        }
+    }
+
+    /** Forgets the window, and sets all sequence numbers to 0. Nothing may be pending. */
+    public void restart() {
+        window.advance(View.LATEST);
+        sequence.compact();
+        for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
+            if (run.removals != null) {
+                run.removals = new Link(Stamp.OLD, null);
+            }
+        }
+        startAt(0);
+    }
+}

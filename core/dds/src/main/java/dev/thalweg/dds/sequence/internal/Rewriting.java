@@ -1,0 +1,114 @@
+package dev.thalweg.dds.sequence.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Expresses edits in a later state than the one in which they were made, for resubmission and for summaries. */
+final class Rewriting {
+    private Rewriting() {}
+
+    /** Returns the edits with the effect of a pending one in the present state, and adapts the sequence to them. */
+    static List<SequenceEdit> pending(Sequence sequence, Stamp stamp) {
+        View view = View.before(stamp);
+        if (stamp.edit instanceof SequenceEdit.Obliterate obliterate) {
+            return obliterate(sequence, stamp, obliterate, view);
+        }
+        if (stamp.edit instanceof SequenceEdit.Insert && stamp.size() > 0) {
+            if (stamp.get(0).removedAt() != Stamp.PENDING) {
+                // Another client has obliterated the place.
+                sequence.revoke(stamp);
+            } else {
+                moveBeforeTombstones(sequence.tree, stamp, view);
+            }
+        }
+        return in(view, stamp);
+    }
+
+    /** Returns the edits that insert, remove or annotate the runs of a stamp in a view without that stamp. */
+    static List<SequenceEdit> in(View view, Stamp stamp) {
+        if (stamp.edit instanceof SequenceEdit.Insert insert) {
+            return stamp.size() == 0 ? List.of()
+                    : List.of(new SequenceEdit.Insert(RunTree.before(stamp.get(0), view), insert.content(),
+                            insert.length(), insert.properties()));
+        }
+        // From right to left, so that no removal changes the positions of the next one.
+        List<SequenceEdit> edits = new ArrayList<>();
+        List<Run> runs = stamp.inOrder();
+        int start = 0;
+        int end = 0;
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            Run run = runs.get(i);
+            if (run.lengthIn(view) > 0) {
+                int position = RunTree.before(run, view);
+                if (position + run.length != start) {
+                    addRange(edits, stamp, start, end);
+                    end = position + run.length;
+                }
+                start = position;
+            }
+        }
+        addRange(edits, stamp, start, end);
+        return edits;
+    }
+
+    private static void addRange(List<SequenceEdit> edits, Stamp stamp, int start, int end) {
+        if (start < end) {
+            edits.add(stamp.edit instanceof SequenceEdit.Annotate annotate
+                    ? new SequenceEdit.Annotate(start, end, annotate.values(), annotate.adjustments())
+                    : new SequenceEdit.Remove(start, end));
+        }
+    }
+
+    /*
+     * Other clients will put the insertion directly behind its left neighbour in the view, and so before the units that
+     * have been removed there since it was made. Newer pending insertions move with it, to keep their order.
+     */
+    private static void moveBeforeTombstones(RunTree tree, Stamp stamp, View view) {
+        Run left = tree.find(RunTree.before(stamp.get(0), view) - 1, view);
+        Run sequenced = RunTree.nearest(stamp.get(0), Item.SEQUENCED, false);
+        if (sequenced == null || left != null && RunTree.compare(sequenced, left) <= 0) {
+            return;
+        }
+        List<Run> runs = stamp.inOrder();
+        Run run = runs.get(runs.size() - 1);
+        while (run != null && run != left) {
+            runs.add(run);
+            run = RunTree.adjacent(run, false);
+        }
+        for (int i = stamp.size(); i < runs.size(); i++) {
+            Run moved = runs.get(i);
+            if (moved.insertion.order >= stamp.order) {
+                tree.remove(moved);
+                tree.insertAfter(left, moved, moved.removedAt() == Stamp.PENDING ? 0 : moved.removedAt());
+            }
+        }
+    }
+
+    /* An end that is gone moves inwards. */
+    private static List<SequenceEdit> obliterate(Sequence sequence, Stamp stamp, SequenceEdit.Obliterate original,
+            View view) {
+        Anchor firstUnit = sequence.obliterations.end(stamp, true);
+        Anchor lastUnit = sequence.obliterations.end(stamp, false);
+        if (firstUnit == null || lastUnit == null) {
+            return List.of();
+        }
+        SequenceEdit.Obliterate sent = (SequenceEdit.Obliterate) stamp.sent().get(0);
+        Positions positions = sequence.positions();
+        int first = positions.inDirection(firstUnit, view);
+        int last = positions.inDirection(lastUnit, view);
+        boolean withFirst = sent.withFirst() || stamped(sequence, stamp, first, view);
+        boolean withLast = sent.withLast() || stamped(sequence, stamp, last, view);
+        if (first < 0 || first > last || first == last && !(withFirst && withLast)) {
+            sequence.revoke(stamp);
+            return List.of();
+        }
+        sequence.obliterations.put(stamp, false, positions.anchor(first, view, true, false),
+                positions.anchor(last, view, false, false));
+        return List.of(new SequenceEdit.Obliterate(first, last, withFirst, withLast, original.sided()));
+    }
+
+    private static boolean stamped(Sequence sequence, Stamp stamp, int position, View view) {
+        Run run = sequence.tree.find(position, view);
+        return run != null && Link.filter(run.removals, removal -> removal == stamp) != null;
+    }
+}

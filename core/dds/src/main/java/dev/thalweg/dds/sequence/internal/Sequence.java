@@ -1,0 +1,519 @@
+package dev.thalweg.dds.sequence.internal;
+
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sequence of units with properties that several clients edit. A unit is a UTF-16 code unit, a marker or anything
+ * else that counts as one position.
+ *
+ * <p>An edit is read in the {@link View} of its sender. An insertion goes directly behind the unit that was before it
+ * in that view, and removals and annotations affect the units that the sender saw. This client's pending edits are in
+ * the same list, with stamps behind all sequenced ones. When one is acknowledged, it is read like any other edit, so
+ * that the sequenced state depends only on the log.
+ */
+public final class Sequence {
+    /** The usual size of the tree's nodes. */
+    public static final int NODE_CAPACITY = 32;
+
+    /* Compaction waits for this much garbage, because it costs about the same for one edit in a leaf as for many. */
+    private static final int MAX_GARBAGE = 64;
+    private static final byte SELECTED = 1;
+    private static final byte STAMPED = 2;
+
+    final RunTree tree;
+    final Window window = new Window();
+    final Obliterations obliterations = new Obliterations();
+    final Markers markers = new Markers();
+    final Compaction compaction;
+    final ArrayDeque<Stamp> pending = new ArrayDeque<>();
+    /** The number of edits that were sent for the pending stamps. */
+    int pendingSent;
+    /** The sender of this client's newest acknowledged edit. */
+    Sender self = Stamp.NOBODY;
+    private final SequenceObserver observer;
+    private final Positions positions = new Positions(this);
+    private final List<Run> selection = new ArrayList<>();
+    private int pendingAnnotations;
+
+    /** Creates an empty sequence whose tree has nodes of a given size, at least 4. Tests use small ones. */
+    public Sequence(SequenceObserver observer, int nodeCapacity) {
+        this.observer = observer;
+        tree = new RunTree(nodeCapacity);
+        compaction = new Compaction(tree, markers);
+    }
+
+    /** Returns the number of shown units. */
+    public int length() {
+        return tree.root.shown;
+    }
+
+    /** Returns the functions for reading and for anchors. */
+    public Positions positions() {
+        return positions;
+    }
+
+    /** Returns the view in which an operation was made. */
+    public View view(String clientId, int reference) {
+        return new View(window.sender(clientId), reference, false, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Applies a valid edit of this client and returns its pending stamp.
+     *
+     * @param edit    null for an operation that refers to positions but does not change the sequence
+     * @param tracked receives the runs that the edit changes
+     */
+    public Stamp local(@Nullable SequenceEdit edit, int reference, @Nullable Tracked tracked) {
+        Stamp stamp = new Stamp(edit, reference);
+        Stamp previous = pending.peekLast();
+        stamp.order = previous == null ? Stamp.FIRST_PENDING : previous.order + 1;
+        pending.addLast(stamp);
+        pendingSent += stamp.sentCount();
+        if (edit instanceof SequenceEdit.Insert insert) {
+            Run left = unitBefore(insert.position(), null);
+            Run run = newRun(insert, stamp);
+            tree.insertAfter(left, run, 0);
+            observer.inserted(insert.position(), run);
+            if (tracked != null) {
+                tracked.tag(run, run.properties);
+            }
+        } else if (edit != null) {
+            pendingAnnotations += edit instanceof SequenceEdit.Annotate ? 1 : 0;
+            select(edit, null, stamp);
+            for (int i = 0; i < selection.size(); i++) {
+                Run run = selection.get(i);
+                JsonObject before = run.properties;
+                stamp(run, stamp);
+                if (tracked != null) {
+                    tracked.tag(run, before);
+                }
+            }
+            selection.clear();
+        }
+        return stamp;
+    }
+
+    /**
+     * Applies an edit of another client.
+     *
+     * @throws IllegalArgumentException if an insertion or obliterate is outside its sender's view
+     */
+    public void remote(SequenceEdit edit, String clientId, int reference, int sequenceNumber) {
+        Sender sender = window.sender(clientId);
+        View view = new View(sender, reference, false, Integer.MAX_VALUE);
+        Stamp stamp = new Stamp(edit, reference);
+        if (edit instanceof SequenceEdit.Insert insert) {
+            Run left = unitBefore(insert.position(), view);
+            window.add(stamp, sender, reference, sequenceNumber);
+            Run run = newRun(insert, stamp);
+            place(run, left, sequenceNumber);
+            keepLeftNeighbour(left, sequenceNumber);
+            if (!obliterations.isEmpty()) {
+                obliterateInserted(run, stamp);
+                obliterations.pendingAround(run, Integer.MAX_VALUE).forEach(around -> link(run, around));
+                RunTree.update(run, sequenceNumber);
+            }
+            if (run.shown > 0) {
+                observer.inserted(RunTree.shownBefore(run), run);
+            }
+            return;
+        }
+        stamp.sequenceNumber = sequenceNumber;
+        select(edit, view, stamp);
+        window.add(stamp, sender, reference, sequenceNumber);
+        for (int i = 0; i < selection.size(); i++) {
+            Run run = selection.get(i);
+            run.removedByOthers |= !(edit instanceof SequenceEdit.Annotate);
+            stamp(run, stamp);
+        }
+        finishSelection(stamp);
+    }
+
+    /**
+     * Applies this client's oldest pending edit as sequenced. What is shown changes only if other clients read the edit
+     * differently from how it was meant, which concurrent obliterates can cause.
+     */
+    public void acknowledge(Stamp stamp, String clientId, int reference, int sequenceNumber) {
+        if (pending.pollFirst() != stamp) {
+            throw new IllegalStateException("edit " + sequenceNumber + " is not the oldest pending one");
+        }
+        dropAbandoned();
+        pendingSent -= stamp.sentCount();
+        if (stamp.edit == null) {
+            return;
+        }
+        self = window.sender(clientId);
+        View view = new View(self, reference, false, Integer.MAX_VALUE);
+        if (stamp.edit instanceof SequenceEdit.Insert) {
+            if (stamp.sentCount() > 0) {
+                SequenceEdit sent = stamp.rewritten == null ? stamp.edit : stamp.rewritten.get(0);
+                Run left = unitBefore(((SequenceEdit.Insert) sent).position(), view);
+                acknowledgeInsertion(stamp, left, reference, sequenceNumber);
+            }
+            return;
+        }
+        obliterations.remove(stamp);
+        for (SequenceEdit edit : stamp.sent()) {
+            select(edit, view, stamp);
+        }
+        for (int i = 0; i < selection.size(); i++) {
+            selection.get(i).mark = SELECTED;
+        }
+        for (int i = 0; i < stamp.size(); i++) {
+            Run run = stamp.get(i);
+            if (run.mark == SELECTED) {
+                run.mark = STAMPED;
+            } else if (run.parent != null) {
+                unstamp(run, stamp);
+            }
+        }
+        stamp.clear();
+        window.add(stamp, self, reference, sequenceNumber);
+        for (int i = 0; i < selection.size(); i++) {
+            confirm(selection.get(i), stamp);
+        }
+        pendingAnnotations -= stamp.edit instanceof SequenceEdit.Annotate ? 1 : 0;
+        finishSelection(stamp);
+    }
+
+    private void confirm(Run run, Stamp stamp) {
+        if (run.mark != STAMPED) {
+            stamp(run, stamp);
+        } else {
+            stamp.add(run);
+            if (stamp.edit instanceof SequenceEdit.Annotate annotate) {
+                run.sequencedProperties = Properties.apply(run.sequencedProperties, annotate);
+            } else {
+                RunTree.update(run, stamp.sequenceNumber);
+            }
+        }
+        run.mark = 0;
+    }
+
+    private void acknowledgeInsertion(Stamp stamp, @Nullable Run left, int reference, int sequenceNumber) {
+        window.add(stamp, self, reference, sequenceNumber);
+        keepLeftNeighbour(left, sequenceNumber);
+        if (stamp.size() == 1) {
+            confirmInserted(stamp.get(0), left, stamp);
+            return;
+        }
+        Run previous = left;
+        for (Run run : stamp.inOrder()) {
+            confirmInserted(run, previous, stamp);
+            previous = run;
+        }
+    }
+
+    private void confirmInserted(Run run, @Nullable Run left, Stamp stamp) {
+        if (RunTree.nearest(run, Item.SEQUENCED, false) != left) {
+            if (run.shown > 0) {
+                observer.removed(RunTree.shownBefore(run), run.length);
+            }
+            tree.remove(run);
+            place(run, left, stamp.sequenceNumber);
+            if (run.shown > 0) {
+                observer.inserted(RunTree.shownBefore(run), run);
+            }
+        }
+        if (run.removals != null || obliterations.anySequenced()) {
+            // The obliterates that arrived while the run was pending were only a prediction.
+            run.removals = Link.filter(run.removals, Stamp::pending);
+            run.removedByOthers = false;
+            obliterateInserted(run, stamp);
+        }
+        refresh(run, stamp.sequenceNumber);
+    }
+
+    /** Removes this client's newest pending edit. */
+    public void rollback(Stamp stamp) {
+        if (pending.pollLast() != stamp) {
+            throw new IllegalStateException("only the newest pending edit can be rolled back");
+        }
+        dropAbandoned();
+        pendingSent -= stamp.sentCount();
+        revoke(stamp);
+        pendingAnnotations -= stamp.edit instanceof SequenceEdit.Annotate ? 1 : 0;
+    }
+
+    /** Returns the edits that replace a pending one after a reconnect. Called for all of them, oldest first. */
+    public List<SequenceEdit> resubmit(Stamp stamp, int reference) {
+        List<SequenceEdit> edits = Rewriting.pending(this, stamp);
+        pendingSent += edits.size() - stamp.sentCount();
+        stamp.rewritten = edits;
+        stamp.reference = reference;
+        return edits;
+    }
+
+    /** Removes a pending stamp without an edit, whose operation is not sent again. */
+    public void abandon(Stamp stamp) {
+        stamp.expired = true;
+        dropAbandoned();
+    }
+
+    private void dropAbandoned() {
+        while (!pending.isEmpty() && pending.getFirst().expired) {
+            pending.removeFirst();
+        }
+        while (!pending.isEmpty() && pending.getLast().expired) {
+            pending.removeLast();
+        }
+    }
+
+    /** Notes the minimum sequence number. The history before it is forgotten, unless pending edits refer to it. */
+    public void advance(int minimum) {
+        Stamp oldest = pending.peekFirst();
+        int garbage = window.advance(oldest == null ? minimum : Math.min(minimum, oldest.reference));
+        if (garbage > Math.min(MAX_GARBAGE, tree.root.live >> 4)) {
+            compact();
+        }
+    }
+
+    void compact() {
+        for (Stamp stamp = window.poll(); stamp != null; stamp = window.poll()) {
+            if (stamp.edit instanceof SequenceEdit.Annotate annotate) {
+                for (int i = 0; i < stamp.size(); i++) {
+                    Run run = stamp.get(i);
+                    run.oldProperties = Properties.apply(run.oldProperties, annotate);
+                }
+            }
+            compaction.expire(stamp);
+        }
+        obliterations.removeExpired();
+        compaction.run();
+    }
+
+    /** Throws an {@link IllegalStateException} if an invariant is violated. */
+    public void check() {
+        RunTree.check(tree.root);
+        int shown = tree.root.lengthIn(new View(null, View.LATEST, true, Integer.MAX_VALUE));
+        if (shown != length()) {
+            throw new IllegalStateException("the cached length is " + shown + " instead of " + length());
+        }
+    }
+
+    /** Removes the effect of a pending stamp. */
+    void revoke(Stamp stamp) {
+        obliterations.remove(stamp);
+        for (Run run : stamp.inOrder()) {
+            if (run.insertion != stamp) {
+                unstamp(run, stamp);
+                continue;
+            }
+            if (run.shown > 0) {
+                observer.removed(RunTree.shownBefore(run), run.length);
+            }
+            Compaction.moveAnchors(run);
+            markers.remove(run);
+            tree.remove(run);
+        }
+        stamp.clear();
+    }
+
+    private Run newRun(SequenceEdit.Insert insert, Stamp stamp) {
+        Run run = new Run(insert.content(), 0, insert.length(), insert.properties(), stamp);
+        stamp.add(run);
+        markers.add(run);
+        return run;
+    }
+
+    /* Returns the run that ends at a position, splitting one if necessary; null for the start. */
+    private @Nullable Run unitBefore(int position, @Nullable View view) {
+        if (position <= 0) {
+            return null;
+        }
+        Run left = require(position - 1, view);
+        if (tree.foundOffset + 1 < left.length) {
+            tree.split(left, tree.foundOffset + 1);
+        }
+        return left;
+    }
+
+    private Run require(int position, @Nullable View view) {
+        Run run = tree.find(position, view);
+        if (run == null) {
+            throw new IllegalArgumentException("the edit refers to position " + position + ", but the length is "
+                    + (view == null ? length() : tree.root.lengthIn(view)));
+        }
+        return run;
+    }
+
+    /* Pending insertions behind the left neighbour will be sequenced later, and so stay before the run. */
+    private void place(Run run, @Nullable Run left, int sequenceNumber) {
+        if (pending.isEmpty()) {
+            tree.insertAfter(left, run, sequenceNumber);
+        } else if (left != null) {
+            tree.insertBefore(RunTree.nearest(left, Item.SEQUENCED, true), run, sequenceNumber);
+        } else {
+            tree.insertBefore(tree.root.sequenced == 0 ? null : RunTree.edge(tree.root, Item.SEQUENCED, true), run,
+                    sequenceNumber);
+        }
+    }
+
+    /* In a state without the left neighbour, no position describes the place of the insertion among tombstones. */
+    private void keepLeftNeighbour(@Nullable Run left, int sequenceNumber) {
+        if (left != null && left.live == 0) {
+            window.bar(left.removedAt(), sequenceNumber);
+        }
+    }
+
+    /* Only the client that has obliterated a range last can insert there without knowing the other obliterates. */
+    private void obliterateInserted(Run run, Stamp insertion) {
+        List<Stamp> around = obliterations.concurrent(run, insertion.reference);
+        if (around.isEmpty()) {
+            return;
+        }
+        window.bar(insertion.reference + 1, insertion.sequenceNumber);
+        if (around.get(0).sender != insertion.sender) {
+            run.removedByOthers = true;
+            for (Stamp obliterate : around) {
+                if (obliterate.sender != insertion.sender) {
+                    link(run, obliterate);
+                }
+            }
+        }
+    }
+
+    /* Adds the runs that an edit affects to the selection, splitting those at its ends. */
+    private void select(SequenceEdit edit, @Nullable View view, Stamp stamp) {
+        if (edit instanceof SequenceEdit.Remove remove) {
+            select(remove.start(), remove.end(), view);
+        } else if (edit instanceof SequenceEdit.Annotate annotate) {
+            select(annotate.start(), annotate.end(), view);
+        } else {
+            selectBetween((SequenceEdit.Obliterate) edit, view, stamp);
+        }
+    }
+
+    private void select(int start, int end, @Nullable View view) {
+        int position = Math.max(0, start);
+        Run run = position < end ? tree.find(position, view) : null;
+        if (run != null && tree.foundOffset > 0) {
+            run = tree.split(run, tree.foundOffset);
+        }
+        while (run != null) {
+            if (run.length > end - position) {
+                tree.split(run, end - position);
+            }
+            selection.add(run);
+            position += run.length;
+            run = position < end ? RunTree.adjacent(run, true) : null;
+            if (run != null && (view == null ? run.shown : run.lengthIn(view)) == 0) {
+                run = tree.find(position, view);
+            }
+        }
+    }
+
+    private void selectBetween(SequenceEdit.Obliterate edit, @Nullable View view, Stamp stamp) {
+        require(edit.first(), view);
+        require(edit.last(), view);
+        // Each end becomes a run of its own.
+        unitBefore(edit.first(), view);
+        unitBefore(edit.first() + 1, view);
+        unitBefore(edit.last(), view);
+        unitBefore(edit.last() + 1, view);
+        Run first = require(edit.first(), view);
+        Run last = require(edit.last(), view);
+        Run run = edit.first() <= edit.last() ? first : null;
+        for (; run != null; run = run == last ? null : RunTree.adjacent(run, true)) {
+            if ((run != first || edit.withFirst()) && (run != last || edit.withLast())
+                    && obliterates(run, view, stamp)) {
+                selection.add(run);
+            }
+        }
+        obliterations.put(stamp, view != null, positions.anchor(edit.first(), view, true, false),
+                positions.anchor(edit.last(), view, false, false));
+    }
+
+    private boolean obliterates(Run run, @Nullable View view, Stamp stamp) {
+        if (view == null) {
+            return run.shown > 0;
+        }
+        if (run.pending()) {
+            // Predicts what obliterateInserted decides when the run is acknowledged.
+            return !stamp.pending() && obliterations.pendingAround(run, run.insertion.order).isEmpty();
+        }
+        return run.live > 0 || run.lengthIn(view) > 0;
+    }
+
+    private void finishSelection(Stamp stamp) {
+        if (stamp.edit instanceof SequenceEdit.Obliterate && stamp.sentCount() > 0) {
+            window.bar(stamp.reference + 1, stamp.sequenceNumber);
+        }
+        for (int i = 0; i < selection.size(); i++) {
+            Run run = selection.get(i);
+            if (run.anchors != null && run.live == 0) {
+                Anchor.slide(run);
+            }
+        }
+        selection.clear();
+    }
+
+    private static void link(Run run, Stamp removal) {
+        run.removals = new Link(removal, run.removals);
+        removal.add(run);
+    }
+
+    private void stamp(Run run, Stamp stamp) {
+        if (!(stamp.edit instanceof SequenceEdit.Annotate annotate)) {
+            link(run, stamp);
+            refresh(run, stamp.pending() ? 0 : stamp.sequenceNumber);
+            return;
+        }
+        run.annotations = new Link(stamp, run.annotations);
+        stamp.add(run);
+        if (stamp.pending()) {
+            show(run, Properties.apply(run.properties, annotate));
+        } else {
+            run.sequencedProperties = Properties.apply(run.sequencedProperties, annotate);
+            show(run, pendingAnnotations == 0 ? run.sequencedProperties : withPending(run));
+        }
+    }
+
+    private void unstamp(Run run, Stamp stamp) {
+        if (stamp.edit instanceof SequenceEdit.Annotate) {
+            run.annotations = Link.filter(run.annotations, other -> other != stamp);
+            show(run, withPending(run));
+        } else {
+            run.removals = Link.filter(run.removals, other -> other != stamp);
+            refresh(run, 0);
+        }
+    }
+
+    private static JsonObject withPending(Run run) {
+        Link oldestFirst = null;
+        for (Link link = run.annotations; link != null; link = link.next) {
+            if (link.stamp.pending()) {
+                oldestFirst = new Link(link.stamp, oldestFirst);
+            }
+        }
+        JsonObject properties = run.sequencedProperties;
+        for (Link link = oldestFirst; link != null; link = link.next) {
+            if (link.stamp.edit instanceof SequenceEdit.Annotate annotate) {
+                properties = Properties.apply(properties, annotate);
+            }
+        }
+        return properties;
+    }
+
+    private void show(Run run, JsonObject properties) {
+        JsonObject previous = run.properties;
+        run.properties = properties;
+        if (run.shown > 0) {
+            observer.annotated(RunTree.shownBefore(run), run, previous);
+        }
+    }
+
+    private void refresh(Run run, int sequenceNumber) {
+        int shown = run.shown;
+        RunTree.update(run, sequenceNumber);
+        if (run.shown > shown) {
+            observer.inserted(RunTree.shownBefore(run), run);
+        } else if (run.shown < shown) {
+            observer.removed(RunTree.shownBefore(run), run.length);
+        }
+    }
+}

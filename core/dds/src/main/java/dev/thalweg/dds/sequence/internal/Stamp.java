@@ -1,0 +1,51 @@
+package dev.thalweg.dds.sequence.internal;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An edit's place in the total order, and the runs that it has inserted, removed or annotated. */
+public final class Stamp extends RunSet {
+    /** The sequence number of an edit that has not been sequenced yet. */
+    static final int PENDING = Integer.MAX_VALUE;
+    /** The order of pending edits begins here, behind that of all sequenced ones. */
+    static final int FIRST_PENDING = 1 << 30;
+    /** The reference sequence number of an edit of which a summary has only the effect. */
+    static final int UNKNOWN = -1;
+    static final Sender NOBODY = new Sender("");
+    /** Stands for all edits before the window. */
+    static final Stamp OLD = new Stamp(null, 0);
+
+    static {
+        OLD.sequenceNumber = 0;
+        OLD.expired = true;
+    }
+
+    /** The edit as it was made or received, or null if it only reserves a place among the pending edits. */
+    final @Nullable SequenceEdit edit;
+    /** What was sent in its place after a reconnect: any number of edits that do not affect each other's positions. */
+    @Nullable
+    List<SequenceEdit> rewritten;
+    int sequenceNumber = PENDING;
+    int reference;
+    /** Increases with each edit. The edits of a batch have the same sequence number. */
+    int order;
+    Sender sender = NOBODY;
+
+    Stamp(@Nullable SequenceEdit edit, int reference) {
+        this.edit = edit;
+        this.reference = reference;
+    }
+
+    boolean pending() {
+        return sequenceNumber == PENDING;
+    }
+
+    /** Returns the edits that were sent. */
+    List<SequenceEdit> sent() {
+        return rewritten != null ? rewritten : edit == null ? List.of() : List.of(edit);
+    }
+
+    int sentCount() {
+        return rewritten != null ? rewritten.size() : edit == null ? 0 : 1;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.thalweg.dds.sequence.internal;
+
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The units that an edit of this client has changed, kept so that the edit can be reverted. Their tombstones stay in
+ * the sequence until the set is released.
+ */
+public final class Tracked extends RunSet {
+    /** The membership of a run in a set, with its properties before and after the edit. An immutable list. */
+    record Tag(Tracked set, JsonObject before, JsonObject after, @Nullable Tag next) {}
+
+    /** Applies the edits that revert another one. */
+    @FunctionalInterface
+    public interface Editor {
+        /** Applies a local edit and returns its stamp. */
+        Stamp apply(SequenceEdit edit);
+    }
+
+    private final Sequence sequence;
+    private final SequenceEdit edit;
+    /*
+     * Where removed units return. Their tombstone does not tell: restored units are inserted before all tombstones at
+     * their position, also before those of units that were to their left.
+     */
+    private @Nullable Anchor gap;
+
+    /** Creates an empty set for an edit that is about to be applied. */
+    public Tracked(Sequence sequence, SequenceEdit edit) {
+        this.sequence = sequence;
+        this.edit = edit;
+        if (edit instanceof SequenceEdit.Remove remove) {
+            gap = sequence.positions().gapAnchor(remove.start(), null, false);
+        } else if (edit instanceof SequenceEdit.Obliterate obliterate) {
+            gap = sequence.positions().gapAnchor(obliterate.first() + (obliterate.withFirst() ? 0 : 1), null, false);
+        }
+    }
+
+    void tag(Run run, JsonObject before) {
+        run.tags = new Tag(this, before, run.properties, run.tags);
+        add(run);
+    }
+
+    /** Returns the tags whose sets have not been released. */
+    static @Nullable Tag current(@Nullable Tag tags) {
+        Tag kept = null;
+        for (Tag tag = tags; tag != null; tag = tag.next()) {
+            if (!tag.set().expired) {
+                kept = new Tag(tag.set(), tag.before(), tag.after(), kept);
+            }
+        }
+        return kept;
+    }
+
+    /** Reverts what is left of the edit. Units and properties that have changed since are left alone. */
+    public void revert(Editor editor) {
+        List<Run> runs = inOrder();
+        if (gap != null) {
+            restore(runs, sequence.positions().gap(gap), editor);
+            return;
+        }
+        List<SequenceEdit> edits = new ArrayList<>();
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            if (runs.get(i).shown > 0) {
+                addInverse(runs.get(i), edits);
+            }
+        }
+        edits.forEach(editor::apply);
+    }
+
+    private void addInverse(Run run, List<SequenceEdit> edits) {
+        int start = RunTree.shownBefore(run);
+        int end = start + run.length;
+        SequenceEdit last = edits.isEmpty() ? null : edits.get(edits.size() - 1);
+        if (edit instanceof SequenceEdit.Insert) {
+            if (last instanceof SequenceEdit.Remove next && next.start() == end) {
+                end = next.end();
+                edits.remove(edits.size() - 1);
+            }
+            edits.add(new SequenceEdit.Remove(start, end));
+            return;
+        }
+        Tag tag = run.tags;
+        while (tag != null && tag.set() != this) {
+            tag = tag.next();
+        }
+        JsonObject values = tag == null ? JsonObject.EMPTY
+                : Properties.reverting(tag.before(), tag.after(), run.properties);
+        if (values.size() > 0) {
+            if (last instanceof SequenceEdit.Annotate next && next.start() == end && next.values().equals(values)) {
+                end = next.end();
+                edits.remove(edits.size() - 1);
+            }
+            edits.add(new SequenceEdit.Annotate(start, end, values, JsonObject.EMPTY));
+        }
+    }
+
+    private void restore(List<Run> runs, int start, Editor editor) {
+        int[] places = new int[runs.size()];
+        for (int i = 0; i < places.length; i++) {
+            places[i] = RunTree.shownBefore(runs.get(i));
+        }
+        int restored = 0;
+        for (int i = 0; i < places.length; i++) {
+            Run run = runs.get(i);
+            if (run.shown > 0 || run.removedByOthers) {
+                continue;
+            }
+            Object content = run.content instanceof String text ? text.substring(run.start, run.start + run.length)
+                    : run.content;
+            int position = restored + (places[i] == places[0] ? start : places[i]);
+            inherit(run, editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties)).get(0));
+            restored += run.length;
+        }
+    }
+
+    /* The copy takes the place of the tombstone for older edits and for stable positions. */
+    private void inherit(Run tombstone, Run copy) {
+        for (Tag tag = tombstone.tags; tag != null; tag = tag.next()) {
+            if (tag.set().gap == null && !tag.set().expired) {
+                copy.tags = new Tag(tag.set(), tag.before(), tag.after(), copy.tags);
+                tag.set().add(copy);
+            }
+        }
+        for (Anchor anchor : tombstone.takeAnchors()) {
+            anchor.attach(anchor.followsCopies ? copy : tombstone, anchor.offset);
+        }
+    }
+
+    /** Ends the tracking. */
+    public void release() {
+        if (gap != null) {
+            gap.release();
+        }
+        sequence.compaction.expire(this);
+        sequence.compaction.run();
+    }
+}

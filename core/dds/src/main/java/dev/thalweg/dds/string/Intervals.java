@@ -1,0 +1,198 @@
+package dev.thalweg.dds.string;
+
+import dev.thalweg.dds.sequence.internal.Anchor;
+import dev.thalweg.dds.sequence.internal.Positions;
+import dev.thalweg.dds.sequence.internal.Properties;
+import dev.thalweg.dds.sequence.internal.View;
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The interval collections of a string. For each interval, the last sequenced change of the ends and of each property
+ * wins, and readers see this client's pending edits on top.
+ */
+final class Intervals {
+    /** An end of an interval in the sequence. */
+    private record End(Anchor anchor, Side side) {}
+
+    private record State(End start, End end, JsonObject properties) {}
+
+    /** An edit whose positions have been resolved. */
+    private record Change(IntervalEdit edit, @Nullable End start, @Nullable End end) {
+        @Nullable
+        State applyTo(@Nullable State state) {
+            if (edit.kind() == IntervalEdit.Kind.ADD && start != null && end != null) {
+                return new State(start, end, Properties.withoutNulls(edit.properties()));
+            }
+            return state == null || edit.kind() == IntervalEdit.Kind.DELETE ? null
+                    : new State(start == null ? state.start() : start, end == null ? state.end() : end,
+                            Properties.set(state.properties(), edit.properties()));
+        }
+
+        void release() {
+            releaseUnless(start, null);
+            releaseUnless(end, null);
+        }
+    }
+
+    private static final class Entry {
+        @Nullable
+        State sequenced;
+        final List<Change> pending = new ArrayList<>(0);
+    }
+
+    private final Positions positions;
+    private final Map<String, Map<String, Entry>> collections = new TreeMap<>();
+
+    Intervals(Positions positions) {
+        this.positions = positions;
+    }
+
+    /** Returns the labels of the collections that have, or may soon have, intervals. */
+    List<String> labels() {
+        return new ArrayList<>(collections.keySet());
+    }
+
+    @Nullable
+    SequenceInterval get(String label, String id) {
+        Entry entry = collections.getOrDefault(label, Map.of()).get(id);
+        if (entry == null) {
+            return null;
+        }
+        State state = entry.sequenced;
+        for (Change change : entry.pending) {
+            state = change.applyTo(state);
+        }
+        return state == null ? null
+                : new SequenceInterval(id, positions.unit(state.start().anchor()), state.start().side(),
+                        positions.unit(state.end().anchor()), state.end().side(), state.properties());
+    }
+
+    /** Returns the shown intervals of a collection, ordered by id. */
+    List<SequenceInterval> all(String label) {
+        List<SequenceInterval> all = new ArrayList<>();
+        for (String id : collections.getOrDefault(label, Map.of()).keySet()) {
+            SequenceInterval interval = get(label, id);
+            if (interval != null) {
+                all.add(interval);
+            }
+        }
+        return all;
+    }
+
+    /** Returns the edits that add the sequenced intervals of a collection to the sequenced text. */
+    List<IntervalEdit> sequenced(String label) {
+        List<IntervalEdit> all = new ArrayList<>();
+        collections.getOrDefault(label, Map.of()).forEach((id, entry) -> {
+            State state = entry.sequenced;
+            if (state != null) {
+                all.add(new IntervalEdit(IntervalEdit.Kind.ADD, label, id, sequenced(state.start()),
+                        sequenced(state.end()), state.properties()));
+            }
+        });
+        return all;
+    }
+
+    private IntervalEdit.Endpoint sequenced(End end) {
+        return new IntervalEdit.Endpoint(positions.sequencedUnit(end.anchor()), end.side());
+    }
+
+    void local(IntervalEdit edit) {
+        entry(edit).pending.add(resolve(edit, null, false));
+    }
+
+    /**
+     * Applies a sequenced edit.
+     *
+     * @param view that of its sender, or null for the intervals of a summary
+     */
+    void sequenced(IntervalEdit edit, @Nullable View view) {
+        Entry entry = entry(edit);
+        Change change = resolve(edit, view, true);
+        State old = entry.sequenced;
+        State state = change.applyTo(old);
+        entry.sequenced = state;
+        if (old != null) {
+            releaseUnless(old.start(), state == null ? null : state.start());
+            releaseUnless(old.end(), state == null ? null : state.end());
+        }
+        if (state == null) {
+            change.release();
+        }
+        removeIfEmpty(edit);
+    }
+
+    /** Removes a pending edit because it has been sequenced, rolled back or dropped. */
+    void removePending(IntervalEdit edit) {
+        List<Change> pending = entry(edit).pending;
+        pending.remove(indexOf(pending, edit)).release();
+        removeIfEmpty(edit);
+    }
+
+    /** Replaces a pending edit by one for a view and returns it, or returns null if the view has no text. */
+    @Nullable
+    IntervalEdit resubmit(IntervalEdit edit, View view) {
+        List<Change> pending = entry(edit).pending;
+        int index = indexOf(pending, edit);
+        Change change = pending.get(index);
+        if (change.start() == null || change.end() == null) {
+            return edit;
+        }
+        int start = positions.nearestUnit(change.start().anchor(), view);
+        int end = positions.nearestUnit(change.end().anchor(), view);
+        if (start < 0 || end < 0) {
+            removePending(edit);
+            return null;
+        }
+        IntervalEdit moved = new IntervalEdit(edit.kind(), edit.label(), edit.id(),
+                new IntervalEdit.Endpoint(start, change.start().side()),
+                new IntervalEdit.Endpoint(end, change.end().side()), edit.properties());
+        pending.set(index, resolve(moved, view, false)).release();
+        return moved;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Two pending edits can be equal.
+    private static int indexOf(List<Change> pending, IntervalEdit edit) {
+        int index = 0;
+        while (pending.get(index).edit() != edit) {
+            index++;
+        }
+        return index;
+    }
+
+    private Change resolve(IntervalEdit edit, @Nullable View view, boolean slides) {
+        return edit.kind() == IntervalEdit.Kind.DELETE ? new Change(edit, null, null)
+                : new Change(edit, resolve(edit.start(), view, slides), resolve(edit.end(), view, slides));
+    }
+
+    private @Nullable End resolve(IntervalEdit.@Nullable Endpoint end, @Nullable View view, boolean slides) {
+        return end == null ? null
+                : new End(positions.anchor(end.position(), view, end.side() == Side.BEFORE, slides), end.side());
+    }
+
+    private static void releaseUnless(@Nullable End end, @Nullable End kept) {
+        if (end != null && !end.equals(kept)) {
+            end.anchor().release();
+        }
+    }
+
+    private Entry entry(IntervalEdit edit) {
+        return collections.computeIfAbsent(edit.label(), absent -> new TreeMap<>()).computeIfAbsent(edit.id(),
+                absent -> new Entry());
+    }
+
+    private void removeIfEmpty(IntervalEdit edit) {
+        Entry entry = entry(edit);
+        Map<String, Entry> collection = collections.get(edit.label());
+        if (collection != null && entry.sequenced == null && entry.pending.isEmpty()) {
+            collection.remove(edit.id());
+            if (collection.isEmpty()) {
+                collections.remove(edit.label());
+            }
+        }
+    }
+}

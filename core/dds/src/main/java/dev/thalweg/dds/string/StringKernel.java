@@ -1,0 +1,257 @@
+package dev.thalweg.dds.string;
+
+import dev.thalweg.dds.Kernel;
+import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.sequence.internal.History;
+import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.dds.sequence.internal.Tracked;
+import dev.thalweg.dds.sequence.internal.View;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The state machine of a string: a {@link Sequence} of text and markers, and the {@link Intervals} on it. */
+final class StringKernel implements Kernel<StringOperation, StringEvent> {
+    final EventQueue events = new EventQueue();
+    final Sequence sequence;
+    final Intervals intervals;
+    final List<WriteOption> options = new ArrayList<>();
+    /** Returns the reference sequence number of an operation that is sent now. */
+    IntSupplier reference = () -> 0;
+    /** The sequence number of the last operation of another client that has changed the content. */
+    int lastRemote;
+
+    StringKernel() {
+        this(Sequence.NODE_CAPACITY);
+    }
+
+    StringKernel(int nodeCapacity) {
+        sequence = new Sequence(events, nodeCapacity);
+        intervals = new Intervals(sequence.positions());
+    }
+
+    @Override
+    public StringOperation read(JsonValue contents) throws ProtocolException {
+        JsonObject object = JsonCasts.object(contents, "string operation");
+        if (object.get("type") instanceof JsonString type && type.value().equals("act")) {
+            return new StringOperation(List.of(), IntervalEdit.read(object));
+        }
+        List<JsonObject> members = new ArrayList<>(1);
+        StringCodec.flatten(object, members);
+        StringOperation operation = new StringOperation(new ArrayList<>(members.size()), null);
+        for (int i = 0; i < members.size(); i++) {
+            operation.edits.add(StringCodec.read(members.get(i), id -> -1));
+            if (StringCodec.relative(members.get(i))) {
+                operation.relative = members;
+            }
+        }
+        return operation;
+    }
+
+    @Override
+    public List<StringEvent> detached(StringOperation operation) {
+        int now = sequence.positions().sequenceNumber();
+        apply(operation);
+        acknowledge(operation, "", now, now);
+        sequence.advance(now);
+        return events.end(true);
+    }
+
+    @Override
+    public List<StringEvent> local(StringOperation operation) {
+        apply(operation);
+        return events.end(true);
+    }
+
+    private void apply(StringOperation operation) {
+        IntervalEdit interval = operation.interval;
+        if (interval != null) {
+            SequenceInterval before = shown(interval);
+            operation.stamps = List.of(sequence.local(null, operation.reference, null));
+            intervals.local(interval);
+            SequenceInterval after = shown(interval);
+            events.intervalChanged(interval.label(), before, after, true);
+            if (operation.revertible != null) {
+                operation.revertible.interval = new IntervalUndo(sequence.positions(), interval, before, after);
+            }
+        } else if (operation.stamps.isEmpty()) {
+            operation.stamps = new ArrayList<>(operation.edits.size());
+            for (int i = 0; i < operation.edits.size(); i++) {
+                apply(operation, operation.edits.get(i));
+            }
+        }
+    }
+
+    private Stamp apply(StringOperation operation, SequenceEdit edit) {
+        Tracked tracked = null;
+        if (operation.revertible != null) {
+            tracked = new Tracked(sequence, edit);
+            operation.revertible.edits.add(tracked);
+        }
+        Stamp stamp = sequence.local(edit, operation.reference, tracked);
+        operation.stamps.add(stamp);
+        return stamp;
+    }
+
+    /**
+     * Applies the edits that revert others, and adds them to an empty operation. They cannot be computed in advance,
+     * because each depends on the result of the previous one. {@link #local} then only reports the changes.
+     */
+    void revert(List<Tracked> edits, StringOperation operation) {
+        operation.stamps = new ArrayList<>();
+        for (int i = edits.size() - 1; i >= 0; i--) {
+            edits.get(i).revert(edit -> {
+                operation.edits.add(edit);
+                return apply(operation, edit);
+            });
+        }
+    }
+
+    @Override
+    public List<StringEvent> sequenced(StringOperation operation, OperationContext context, boolean own) {
+        if (own) {
+            acknowledge(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
+        } else {
+            remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
+            lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
+        }
+        sequence.advance(context.minimumSequenceNumber());
+        return events.end(false);
+    }
+
+    private void acknowledge(StringOperation operation, String clientId, int reference, int sequenceNumber) {
+        for (int i = 0; i < operation.stamps.size(); i++) {
+            sequence.acknowledge(operation.stamps.get(i), clientId, reference, sequenceNumber);
+        }
+        IntervalEdit interval = operation.interval;
+        if (interval != null) {
+            intervals.removePending(interval);
+            intervals.sequenced(interval, sequence.view(clientId, reference));
+        }
+    }
+
+    /** Applies an operation of another client, or one that a summary contains. */
+    void remote(StringOperation operation, String clientId, int reference, int sequenceNumber) {
+        IntervalEdit interval = operation.interval;
+        if (interval != null) {
+            SequenceInterval before = shown(interval);
+            intervals.sequenced(interval, sequence.view(clientId, reference));
+            events.intervalChanged(interval.label(), before, shown(interval), false);
+        }
+        for (int i = 0; i < operation.edits.size(); i++) {
+            SequenceEdit edit = operation.relative == null ? operation.edits.get(i)
+                    : resolve(operation.relative.get(i), sequence.view(clientId, reference));
+            if (!(edit instanceof SequenceEdit.Insert insert && insert.length() == 0)) {
+                sequence.remote(edit, clientId, reference, sequenceNumber);
+            }
+        }
+    }
+
+    private SequenceEdit resolve(JsonObject edit, View view) {
+        try {
+            return StringCodec.read(edit, id -> sequence.positions().marker(id, view));
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("an edit was valid when it was read first", e);
+        }
+    }
+
+    @Override
+    public List<StringEvent> rollback(StringOperation operation) {
+        revoke(operation);
+        return events.end(true);
+    }
+
+    /** Removes the effect of the newest pending operation. */
+    void revoke(StringOperation operation) {
+        IntervalEdit interval = operation.interval;
+        if (interval != null && !operation.stamps.isEmpty()) {
+            SequenceInterval before = shown(interval);
+            intervals.removePending(interval);
+            events.intervalChanged(interval.label(), before, shown(interval), true);
+        }
+        for (int i = operation.stamps.size() - 1; i >= 0; i--) {
+            sequence.rollback(operation.stamps.get(i));
+        }
+        operation.stamps = List.of();
+        if (operation.revertible != null) {
+            operation.revertible.discard();
+        }
+    }
+
+    @Override
+    public @Nullable StringOperation resubmit(StringOperation operation) {
+        if (operation.deferred) {
+            return operation;
+        }
+        operation.reference = reference.getAsInt();
+        operation.edits = new ArrayList<>();
+        for (Stamp stamp : operation.stamps) {
+            operation.edits.addAll(sequence.resubmit(stamp, operation.reference));
+        }
+        IntervalEdit interval = operation.interval;
+        if (interval != null) {
+            SequenceInterval before = shown(interval);
+            operation.interval = intervals.resubmit(interval, View.before(operation.stamps.get(0)));
+            if (operation.interval == null) {
+                sequence.abandon(operation.stamps.get(0));
+                events.intervalChanged(interval.label(), before, shown(interval), false);
+                return null;
+            }
+        }
+        return operation;
+    }
+
+    private @Nullable SequenceInterval shown(IntervalEdit edit) {
+        return intervals.get(edit.label(), edit.id());
+    }
+
+    @Override
+    public SummaryNode.Tree summarize() {
+        return StringSummary.write(this, options.contains(WriteOption.SNAPSHOT_V1));
+    }
+
+    @Override
+    public void restart() {
+        new History(sequence).restart();
+        lastRemote = 0;
+    }
+
+    /** Returns the shown segments of a valid range. Adjacent text with equal properties is one segment. */
+    List<Segment> segments(int start, int end) {
+        SegmentJoiner joiner = new SegmentJoiner();
+        sequence.positions().forEach(start, end, (run, from, to) -> joiner.add(run, from, to, run.properties()));
+        return joiner.segments();
+    }
+
+    @Override
+    public JsonValue snapshot() {
+        List<JsonValue> segments = new ArrayList<>();
+        segments(0, sequence.length()).forEach(segment -> segments.add(SegmentJoiner.toJson(segment)));
+        JsonObject.Builder collections = JsonObject.builder();
+        for (String label : intervals.labels()) {
+            JsonObject.Builder collection = JsonObject.builder();
+            List<SequenceInterval> all = intervals.all(label);
+            for (SequenceInterval interval : all) {
+                collection.put(interval.id(), JsonObject.builder().put("start", interval.start())
+                        .put("end", interval.end()).put("properties", interval.properties()).build());
+            }
+            collections.putIfPresent(label, all.isEmpty() ? null : collection.build());
+        }
+        return JsonObject.of("segments", new JsonArray(segments), "intervals", collections.build());
+    }
+
+    @Override
+    public void check() {
+        sequence.check();
+    }
+}

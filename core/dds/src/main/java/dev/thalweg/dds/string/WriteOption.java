@@ -1,0 +1,21 @@
+package dev.thalweg.dds.string;
+
+/**
+ * A feature that a {@link SharedString} always reads, but writes only on request. Fluid's clients close the document
+ * when they receive an operation whose option they have not enabled, so enable it in all of them first.
+ */
+public enum WriteOption {
+    /** Obliterates. Fluid's options are {@code mergeTreeEnableObliterate} and {@code …ObliterateReconnect}. */
+    OBLITERATE,
+    /** Obliterates with sides. Fluid's clients also need {@code mergeTreeEnableSidedObliterate}. */
+    SIDED_OBLITERATE,
+    /** Adjustments of numeric properties. Fluid's option is {@code mergeTreeEnableAnnotateAdjust}. */
+    ANNOTATE_ADJUST,
+    /** Intervals with sides. Fluid's option is {@code intervalStickinessEnabled}. */
+    INTERVAL_STICKINESS,
+    /**
+     * Version 1 of the summary format. Fluid's option is {@code newMergeTreeSnapshotFormat}. Its clients without the
+     * option can load such a summary, but may lose recent edits in the next one that they write.
+     */
+    SNAPSHOT_V1
+}
