@@ -13,12 +13,12 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.server.http.internal.route.Permission;
 import dev.thalweg.testkit.schema.Mismatch;
 import dev.thalweg.testkit.schema.Route;
 import dev.thalweg.testkit.schema.Routes;
 import dev.thalweg.testkit.schema.SchemaFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,18 +28,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the documented routes with those of a running service. */
+/** Compares the route tables, the OpenAPI document and a running service. */
 class RoutesTest {
     private static final String KEY = "0123456789abcdef0123456789abcdef";
     private static final String TENANT_KEY = "0123456789abcdef";
@@ -48,6 +47,11 @@ class RoutesTest {
     private static final Set<String> OTHERS = Set.of("POST /api/accounts/login/code",
             "POST /api/accounts/login/{provider}",
             "POST /api/accounts/login/complete", "GET /api/accounts/callback");
+    /** The pages of the console and the routes of Levee are not in the OpenAPI document. */
+    private static final List<String> UNDESCRIBED = List.of("/console", "/auth", "/api/auth", "/api/tenants",
+            "/api/admin/tenants");
+
+    private static List<dev.thalweg.server.http.internal.route.Route> declared = List.of();
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Set<String> used = new TreeSet<>(OTHERS);
@@ -55,6 +59,15 @@ class RoutesTest {
 
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void readTables(@TempDir Path empty) throws Exception {
+        declared = ServiceRoutes.declared(empty);
+    }
+
+    private List<String> audit() throws IOException {
+        return Files.readAllLines(folder.resolve("audit.log"));
+    }
 
     private HttpResponse<String> send(String method, String path, String token, String body) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path.substring(1))).method(method,
@@ -64,7 +77,8 @@ class RoutesTest {
     }
 
     /**
-     * Uses a route, and compares the bodies and the status with its description.
+     * Uses a route, and compares the bodies and the status with its description, and the audit log with its
+     * declaration.
      *
      * @param body JSON with apostrophes instead of quotation marks, or empty
      * @param parameters in the order of the path
@@ -80,8 +94,11 @@ class RoutesTest {
         if (route.body() != null) {
             assertThat(Mismatch.of(JsonValue.parse(json), route.body())).as("request %s", label).isEmpty();
         }
+        int entries = audit().size();
         HttpResponse<String> response = send(route.method(), path, token, json);
         assertThat(response.statusCode()).as("%s %s", label, response.body()).isEqualTo(route.status());
+        boolean audited = declared.stream().anyMatch(each -> each.audited() && each.label().equals(label));
+        assertThat(audit()).as("audit log after %s", label).hasSize(entries + (audited ? 1 : 0));
         used.add(label);
         if (route.response() == null) {
             return JsonNull.NULL;
@@ -103,7 +120,8 @@ class RoutesTest {
     @Test
     void behaveAsDocumented() throws Exception {
         try (ServiceProcess service = ServiceProcess.start(Map.of("THALWEG_ADMINISTRATOR_KEY", KEY, "THALWEG_METRICS",
-                "off"), "--port", "0", "--data", folder.resolve("data").toString(), "--webhook-internal")) {
+                "off"), "--port", "0", "--data", folder.resolve("data").toString(), "--webhook-internal", "--audit-log",
+                folder.resolve("audit.log").toString())) {
             address = service.address();
             accounts();
             webhooks();
@@ -112,6 +130,7 @@ class RoutesTest {
             assertThat(used).as("Call every route in this test")
                     .containsExactlyInAnyOrderElementsOf(Routes.ALL.stream().map(Route::label).toList());
             hasNoOtherMethods();
+            rejectsCallersWithoutToken();
         }
     }
 
@@ -161,8 +180,10 @@ class RoutesTest {
         call("GET " + accounts + "/users", KEY, "");
         call("PATCH " + accounts + "/users/{user}", KEY, "{'administrator':true}", bob);
         call("DELETE " + accounts + "/users/{user}", KEY, "", bob);
-        call("POST " + accounts + "/tenants", KEY, "{'id':'old'}");
-        call("DELETE " + tenant, KEY, "", "old");
+        // Its path ends like that of the route for tokens, which is not audited.
+        call("POST " + accounts + "/tenants", KEY, "{'id':'token'}");
+        call("DELETE " + tenant, KEY, "", "token");
+        assertThat(audit()).last().asString().contains("DELETE /api/accounts/tenants/token");
     }
 
     private void webhooks() throws Exception {
@@ -204,6 +225,8 @@ class RoutesTest {
                 + "{'content':'x','encoding':'utf-8'}}]}", "acme");
         call("GET " + git + "/refs/{ref}", token, "", "acme", "plan");
         call("POST " + git + "/refs", token, "{'ref':'mine','sha':'" + commit + "'}", "acme");
+        call("GET " + git + "/refs", token, "", "acme");
+        call("POST " + git + "/refs/{ref}", token, "{'ref':'other','sha':'" + commit + "'}", "acme", "ignored");
         call("PATCH " + git + "/refs/{ref}", token, "{'sha':'" + commit + "'}", "acme", "mine");
         String text = text(call("POST /api/accounts/tenants/{tenant}/token", KEY, "{'document':'text'}", "acme"),
                 "token");
@@ -258,39 +281,44 @@ class RoutesTest {
         assertThat(undocumented).as("Add these to Routes in tools/testkit, and run ./dev schema").isEmpty();
     }
 
-    /**
-     * Reads how the sources select a route: with labels such as {@code case "PATCH members/ID"}, or by the segments of
-     * the path.
-     */
-    @Test
-    void containWhatTheSourcesSelect() throws IOException {
-        Pattern cases = Pattern.compile("case (\"[^>]*?) ->");
-        Pattern label = Pattern.compile("\"(" + String.join("|", METHODS) + ") ([\\w/-]+)\"");
-        Pattern segment = Pattern.compile("path(?:\\(\\))?\\.get\\(\\d\\)\\.equals\\(\"([\\w-]+)\"\\)");
-        List<String> documented = Routes.ALL.stream()
-                .map(route -> route.method() + " " + route.path().replaceAll("\\{\\w+\\}", "ID")).toList();
-        Set<String> missing = new TreeSet<>();
-        try (Stream<Path> sources = Stream.concat(Files.walk(Path.of("src/main/java")),
-                Files.walk(Path.of("../server/src/main/java")))) {
-            for (Path source : sources.filter(file -> file.toString().endsWith(".java")).collect(Collectors.toList())) {
-                segment.matcher(read(source)).results().map(found -> "/" + found.group(1))
-                        .filter(name -> documented.stream().noneMatch(route -> (route + "/").contains(name + "/")))
-                        .forEach(name -> missing.add(source.getFileName() + ": …" + name));
-                cases.matcher(read(source)).results().flatMap(found -> label.matcher(found.group(1)).results())
-                        .filter(found -> documented.stream().noneMatch(route -> route.startsWith(found.group(1) + " ")
-                                && route.endsWith("/" + found.group(2))))
-                        .forEach(found -> missing.add(source.getFileName() + ": " + found.group(1) + " …/"
-                                + found.group(2)));
+    private void rejectsCallersWithoutToken() throws Exception {
+        for (var route : declared) {
+            if (route.permission() != Permission.ANYONE) {
+                String path = route.path().replace("{tenant}", "acme").replaceAll("\\{[\\w.]+\\}", "x");
+                assertThat(send(route.method(), path, "", "").statusCode()).as(route.label()).isEqualTo(401);
             }
         }
-        assertThat(missing).as("Add these to Routes in tools/testkit, and run ./dev schema").isEmpty();
     }
 
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    @Test
+    void areDeclaredAsTheOpenApiDocumentDescribesThem() throws Exception {
+        Map<String, String> described = new TreeMap<>();
+        JsonObject paths = ((JsonObject) JsonValue.parse(Files.readString(SchemaFiles.API))).object("paths");
+        for (int i = 0; i < paths.size(); i++) {
+            JsonObject methods = (JsonObject) paths.value(i);
+            for (int k = 0; k < methods.size(); k++) {
+                JsonObject operation = (JsonObject) methods.value(k);
+                JsonArray security = operation.array("security");
+                described.put(methods.name(k).toUpperCase(Locale.ROOT) + " " + paths.name(i),
+                        operation.has("description") ? operation.string("description")
+                                : security.values().isEmpty() ? "anyone" : ((JsonObject) security.get(0)).name(0));
+            }
         }
+        Map<String, String> expected = new TreeMap<>();
+        declared.stream().filter(route -> UNDESCRIBED.stream().noneMatch(route.path()::startsWith))
+                .forEach(route -> expected.put(route.label().replace("...", ""), security(route.permission())));
+        assertThat(described).as("Change Routes in tools/testkit, and run ./dev schema")
+                .containsExactlyInAnyOrderEntriesOf(expected);
+    }
+
+    private static String security(Permission permission) {
+        return switch (permission) {
+            case ANYONE -> "anyone";
+            case DOCUMENT_READER, DOCUMENT_CREATOR, OBJECT_READER, OBJECT_WRITER, LOCAL_FIRST_READER,
+                    LOCAL_FIRST_WRITER -> "documentToken";
+            case USER, TENANT_USER, TENANT_VIEWER, TENANT_ADMIN, TENANT_OWNER, ROLE_MANAGER, ROLE_MANAGER_OR_SELF,
+                    ADMIN_OF_ANY_TENANT -> "session";
+            case ADMINISTRATOR -> "Only for administrators and the administrator key.";
+        };
     }
 }

@@ -20,7 +20,7 @@ final class HttpEndpoints {
      *
      * @param prefix empty for all paths
      */
-    record Route(List<String> prefix, HttpEndpoint endpoint) {
+    record Mounted(List<String> prefix, HttpEndpoint endpoint) {
         /* The header and body are used as sent: the form of Fluid's driver could claim any header. */
         Request request(Exchange exchange, RestRequest head, String body) {
             SocketAddress client = exchange.request().remoteAddress();
@@ -34,7 +34,7 @@ final class HttpEndpoints {
         }
     }
 
-    private final List<Route> routes = new ArrayList<>();
+    private final List<Mounted> routes = new ArrayList<>();
 
     /**
      * @param endpoints by prefix
@@ -43,7 +43,7 @@ final class HttpEndpoints {
     HttpEndpoints(Map<String, HttpEndpoint> endpoints) {
         endpoints.forEach((prefix, endpoint) -> {
             try {
-                routes.add(new Route(RestRequest.read("GET", prefix, Map.of()).path(), endpoint));
+                routes.add(new Mounted(RestRequest.read("GET", prefix, Map.of()).path(), endpoint));
             } catch (ProtocolException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);
             }
@@ -53,8 +53,8 @@ final class HttpEndpoints {
 
     /** Returns the route with the longest matching prefix, or null. */
     @Nullable
-    Route find(List<String> path) {
-        for (Route route : routes) {
+    Mounted find(List<String> path) {
+        for (Mounted route : routes) {
             int length = route.prefix().size();
             if (path.size() >= length && path.subList(0, length).equals(route.prefix())) {
                 return route;

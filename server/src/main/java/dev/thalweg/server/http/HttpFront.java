@@ -1,6 +1,5 @@
 package dev.thalweg.server.http;
 
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.http.internal.connection.Connection;
@@ -8,6 +7,7 @@ import dev.thalweg.server.http.internal.connection.Origins;
 import dev.thalweg.server.http.internal.quota.Budgets;
 import dev.thalweg.server.http.internal.rest.BodyReader;
 import dev.thalweg.server.http.internal.rest.Exchange;
+import dev.thalweg.server.http.internal.rest.HealthRoute;
 import dev.thalweg.server.http.internal.rest.MemoryNeeded;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.rest.RestAccess;
@@ -27,12 +27,10 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Handles HTTP requests: REST routes, additional endpoints, pages and CORS preflights. */
@@ -43,8 +41,6 @@ final class HttpFront {
     private static final System.Logger LOG = System.getLogger(HttpFront.class.getName());
     private static final String ALLOWED_METHODS = "GET,POST,PATCH,DELETE,OPTIONS";
     private static final String DEFAULT_HEADERS = "authorization,content-type";
-    /* The first segments of routes that need a token, besides those of SyncRoutes. */
-    private static final Set<String> ROUTES = Set.of("documents", "deltas", "repos");
     private static final String ANONYMOUS = TenantExecutor.ANONYMOUS;
 
     private final Budgets budgets;
@@ -57,7 +53,7 @@ final class HttpFront {
     private final Map<String, Endpoint> endpoints;
     private final HttpEndpoints httpEndpoints;
     private final StaticPages pages;
-    private final Supplier<JsonObject> health;
+    private final HealthRoute health;
     private final TenantExecutor workers;
     private final Executor endpointThreads;
     private final FatalErrors fatal;
@@ -65,7 +61,7 @@ final class HttpFront {
 
     HttpFront(Budgets budgets, Origins origins, RestAccess access, Polling polling, Map<String, SocketEndpoint> sockets,
             RestRoutes routes, SyncRoutes sync, Map<String, Endpoint> endpoints, HttpEndpoints httpEndpoints,
-            StaticPages pages, Supplier<JsonObject> health, TenantExecutor workers, Executor endpointThreads,
+            StaticPages pages, HealthRoute health, TenantExecutor workers, Executor endpointThreads,
             FatalErrors fatal) {
         this.budgets = budgets;
         this.origins = origins;
@@ -169,11 +165,11 @@ final class HttpFront {
     private void route(Exchange exchange, RestRequest head) {
         String path = "/" + String.join("/", head.path());
         Endpoint endpoint = endpoints.get(path);
-        boolean route = endpoint == null && !head.path().isEmpty()
-                && (ROUTES.contains(head.path().get(0)) || SyncRoutes.has(head.path()));
-        HttpEndpoints.Route other = endpoint == null && !route ? httpEndpoints.find(head.path()) : null;
-        if (path.equals("/health") && head.method().equals("GET")) {
-            exchange.respond(RestResponse.ok(health.get()));
+        boolean route = endpoint == null && (RestRoutes.covers(head.path()) || SyncRoutes.has(head.path()));
+        HttpEndpoints.Mounted other = endpoint == null && !route ? httpEndpoints.find(head.path()) : null;
+        RestResponse status = health.answer(head);
+        if (status != null) {
+            exchange.respond(status);
         } else if (other != null) {
             pass(exchange, head, other);
         } else if (!BodyReader.hasBody(exchange.request())) {
@@ -191,7 +187,7 @@ final class HttpFront {
         }
     }
 
-    private void pass(Exchange exchange, RestRequest head, HttpEndpoints.Route route) {
+    private void pass(Exchange exchange, RestRequest head, HttpEndpoints.Mounted route) {
         BodyReader.Done done = (tenant, body) -> endpointThreads.execute(() -> attempt(exchange,
                 () -> await(exchange, route.endpoint().respond(route.request(exchange, head, body.toString())),
                         answer -> exchange.respond(answer.status(), answer.headers(), answer.body()))));

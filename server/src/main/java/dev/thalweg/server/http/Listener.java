@@ -14,6 +14,7 @@ import dev.thalweg.server.http.internal.connection.Connections;
 import dev.thalweg.server.http.internal.connection.NettyLoop;
 import dev.thalweg.server.http.internal.connection.Origins;
 import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.HealthRoute;
 import dev.thalweg.server.http.internal.rest.RestAccess;
 import dev.thalweg.server.http.internal.rest.RestRoutes;
 import dev.thalweg.server.http.internal.rest.StaticPages;
@@ -105,7 +106,8 @@ public final class Listener {
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
                 new RestRoutes(store, committer, access, stored.storage()),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
-                new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()), this::health,
+                new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
+                new HealthRoute(this::health),
                 new TenantExecutor(threads, count, (int) budgets.part(count)), endpoints, fatal);
         EventLoops given = settings.eventLoops();
         ownsLoops = given == null;

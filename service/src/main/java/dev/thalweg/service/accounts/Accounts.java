@@ -1,6 +1,5 @@
 package dev.thalweg.service.accounts;
 
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.http.HttpEndpoint;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
@@ -206,27 +204,8 @@ public final class Accounts implements AutoCloseable {
 
     private HttpEndpoint endpoint(Tenants fixed, Map<String, TenantEndpoint> endpoints) {
         UserRoutes users = new UserRoutes(store, options, callers, passwords, throttle, providers, clock);
-        TenantRoutes ofTenants = new TenantRoutes(store, options, callers, tenants, fixed::conflict, endpoints,
-                clock);
-        AuditedRequests audited = new AuditedRequests(callers);
-        return request -> audited.respond(request,
-                () -> Responses.attemptLater(() -> respond(request, users, ofTenants)));
-    }
-
-    private static CompletionStage<HttpEndpoint.Response> respond(HttpEndpoint.Request request, UserRoutes users,
-            TenantRoutes tenants) throws AccountException, ProtocolException, SQLException {
-        CompletionStage<HttpEndpoint.Response> response;
-        if (!request.path().isEmpty() && request.path().get(0).equals("tenants")) {
-            HttpEndpoint.Response known = tenants.respond(request);
-            response = known == null ? null : CompletableFuture.completedFuture(known);
-        } else {
-            response = users.respond(request);
-        }
-        if (response == null) {
-            throw new AccountException(404, "There is no route " + request.method() + " " + PATH + "/"
-                    + String.join("/", request.path()));
-        }
-        return response;
+        TenantRoutes ofTenants = new TenantRoutes(store, options, tenants, fixed::conflict, endpoints, clock);
+        return new AccountRoutes(store, callers, users, ofTenants);
     }
 
     /** Stops the threads. Does not close the database. */

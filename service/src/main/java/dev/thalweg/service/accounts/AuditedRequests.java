@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Records requests that change users, tenants, members or keys in the audit log. */
+/** Records the requests to audited routes in the audit log. */
 final class AuditedRequests {
     /* Members of the body that are neither secret nor personal. */
     private static final List<String> DETAILS = List.of("id", "user", "owner", "role");
@@ -24,15 +24,8 @@ final class AuditedRequests {
         this.callers = callers;
     }
 
-    /** Responds to a request, and records it if it is an administrative action of a known caller. */
+    /** Responds to a request, and records it if its caller is known. */
     CompletionStage<Response> respond(Request request, Supplier<CompletionStage<Response>> route) {
-        List<String> path = request.path();
-        boolean administrative = !request.method().equals("GET") && !path.isEmpty()
-                && (path.get(0).equals("users")
-                        || path.get(0).equals("tenants") && !path.get(path.size() - 1).equals("token"));
-        if (!administrative) {
-            return route.get();
-        }
         String actor;
         try {
             // Before the request, which may delete the caller.
@@ -41,7 +34,7 @@ final class AuditedRequests {
             return route.get();
         }
         return route.get().thenApply(response -> {
-            Logs.audit(actor, request.method() + " " + Accounts.PATH + "/" + String.join("/", path),
+            Logs.audit(actor, request.method() + " " + Accounts.PATH + "/" + String.join("/", request.path()),
                     details(request, response));
             return response;
         });

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import java.sql.SQLException;
 import java.util.List;
@@ -35,6 +36,12 @@ final class Responses {
     static <T> Response list(String name, List<T> all, Function<T, JsonObject> json) {
         return Response.json(200, JsonObject.of(name,
                 new JsonArray(all.stream().map(json).map(JsonValue.class::cast).toList())));
+    }
+
+    /** Returns the error for a request that no route accepts. */
+    static AccountException noRoute(Request request) {
+        return new AccountException(404, "There is no route " + request.method() + " " + Accounts.PATH + "/"
+                + String.join("/", request.path()));
     }
 
     /** Returns the result, or an error response after an exception. */

@@ -1,11 +1,22 @@
 package dev.thalweg.service.accounts;
 
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.ROLE_MANAGER;
+import static dev.thalweg.server.http.internal.route.Permission.ROLE_MANAGER_OR_SELF;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_OWNER;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_VIEWER;
+import static dev.thalweg.service.accounts.AccountCall.now;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.DeclaredRoutes;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
 import dev.thalweg.service.accounts.AccountStore.Member;
 import dev.thalweg.service.accounts.AccountStore.Tenant;
@@ -24,12 +35,12 @@ final class TenantRoutes {
     /* No slashes: names of documents may contain them, so that two tenants could share documents. */
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     static final int MIN_KEY = 16;
+    private static final String TENANT = "/tenants/{tenant}";
     private static final int MAX_DOCUMENT = 1000;
     private static final Duration INVITATION_TIME = Duration.ofDays(7);
 
     private final AccountStore store;
     private final AccountOptions options;
-    private final Callers callers;
     private final TenantCache cache;
     private final Predicate<String> reserved;
     private final Map<String, TenantEndpoint> endpoints;
@@ -39,113 +50,85 @@ final class TenantRoutes {
      * @param reserved whether the service has a tenant that conflicts with an id, besides those of the store
      * @param endpoints further routes by the first segment after the tenant
      */
-    TenantRoutes(AccountStore store, AccountOptions options, Callers callers, TenantCache cache,
+    TenantRoutes(AccountStore store, AccountOptions options, TenantCache cache,
             Predicate<String> reserved, Map<String, TenantEndpoint> endpoints, LongSupplier clock) {
         this.store = store;
         this.options = options;
-        this.callers = callers;
         this.cache = cache;
         this.reserved = reserved;
         this.endpoints = endpoints;
         this.clock = clock;
     }
 
-    /** Returns the response to a request below {@code tenants}, or null if there is no such route. */
-    @Nullable
-    Response respond(Request request) throws AccountException, ProtocolException, SQLException {
-        List<String> path = request.path();
-        if (path.size() == 1) {
-            return switch (request.method()) {
-                case "GET" -> {
-                    callers.requireAdministrator(request);
-                    yield Responses.list("tenants", store.tenants(), tenant -> json(tenant).build());
-                }
-                case "POST" -> create(request);
-                default -> null;
-            };
-        }
-        String tenantId = path.get(1);
-        // Someone who is not a member must not learn which tenants exist.
-        Caller caller = callers.of(request);
-        Role role = role(caller, tenantId);
-        Tenant tenant = role == null ? null : store.tenant(tenantId);
-        if (role == null || tenant == null) {
-            throw new AccountException(404, "There is no tenant '" + tenantId + "', or you are not a member");
-        }
-        TenantEndpoint endpoint = path.size() < 3 ? null : endpoints.get(path.get(2));
-        if (endpoint != null) {
-            require(role, Role.ADMIN);
-            return endpoint.respond(request, tenantId, path.subList(3, path.size()));
-        }
-        String id = path.size() == 4 ? path.get(3) : "";
-        String route = request.method() + (path.size() > 2 ? " " + path.get(2) : "") + (path.size() == 4 ? "/ID" : "");
-        return path.size() > 4 ? null : switch (route) {
-            case "GET" -> Responses.ok(json(tenant).put("role", role.label()));
-            case "PATCH" -> {
-                require(role, Role.OWNER);
-                String name = UserRoutes.name(request.json().string("name"));
-                store.renameTenant(tenantId, name);
-                yield Responses.ok(json(new Tenant(tenantId, name, tenant.keys(), tenant.created())));
-            }
-            case "DELETE" -> {
-                require(role, Role.OWNER);
-                store.removeTenant(tenantId, clock.getAsLong());
-                cache.refresh();
-                yield Responses.done();
-            }
-            case "GET keys" -> {
-                require(role, Role.OWNER);
-                yield keys(tenant.keys());
-            }
-            case "POST keys" -> {
-                require(role, Role.OWNER);
-                String key = Secrets.secret("");
-                store.addKey(tenantId, key);
-                cache.refresh();
-                yield keys(List.of(key, tenant.keys().get(0)));
-            }
-            case "POST token" -> token(request, caller, tenant, role);
-            case "GET members" -> Responses.list("members", store.members(tenantId), TenantRoutes::json);
-            case "POST members" -> {
-                Callers.requireAdministrator(caller);
-                yield addMember(request.json(), tenantId);
-            }
-            case "PATCH members/ID" -> change(caller, tenantId, id, role, Role.read(request.json().string("role")));
-            case "DELETE members/ID" -> change(caller, tenantId, id, role, null);
-            case "GET invitations" -> {
-                require(role, Role.ADMIN);
-                yield Responses.list("invitations", store.invitations(tenantId, clock.getAsLong()),
-                        invitation -> json(invitation).build());
-            }
-            case "POST invitations" -> invite(request, tenantId, role);
-            case "DELETE invitations/ID" -> {
-                require(role, Role.ADMIN);
-                if (!store.removeInvitation(tenantId, id)) {
-                    throw new AccountException(404, "There is no invitation '" + id + "'");
-                }
-                yield Responses.done();
-            }
-            default -> null;
-        };
+    void addTo(RouteTable<AccountCall.Handler> table) {
+        endpoints.forEach((name, endpoint) -> addEndpoint(table, TENANT + "/" + name, endpoint));
+        table.add("GET", "/tenants", ADMINISTRATOR, now(call -> list()))
+                .addAudited("POST", "/tenants", ADMINISTRATOR, now(call -> create(call.request())))
+                .add("GET", TENANT, TENANT_VIEWER, now(TenantRoutes::show))
+                .addAudited("PATCH", TENANT, TENANT_OWNER, now(this::rename))
+                .addAudited("DELETE", TENANT, TENANT_OWNER, now(call -> delete(call.tenant())))
+                .add("GET", TENANT + "/keys", TENANT_OWNER, now(call -> keys(call.tenant().keys())))
+                .addAudited("POST", TENANT + "/keys", TENANT_OWNER, now(call -> addKey(call.tenant())))
+                .add("POST", TENANT + "/token", TENANT_VIEWER, now(this::token))
+                .add("GET", TENANT + "/members", TENANT_VIEWER, now(call -> members(call.tenant())))
+                .addAudited("POST", TENANT + "/members", ADMINISTRATOR, now(this::addMember))
+                .addAudited("PATCH", TENANT + "/members/{user}", ROLE_MANAGER, now(call -> change(call, role(call))))
+                .addAudited("DELETE", TENANT + "/members/{user}", ROLE_MANAGER_OR_SELF, now(call -> change(call, null)))
+                .add("GET", TENANT + "/invitations", TENANT_ADMIN, now(call -> invitations(call.tenant())))
+                .addAudited("POST", TENANT + "/invitations", ROLE_MANAGER, now(this::invite))
+                .addAudited("DELETE", TENANT + "/invitations/{invitation}", TENANT_ADMIN, now(this::withdraw))
+                .otherwise(TENANT, TENANT_VIEWER, call -> {
+                    throw Responses.noRoute(call.request());
+                });
     }
 
-    private @Nullable Role role(Caller caller, String tenantId) throws SQLException {
-        return switch (caller) {
-            case Caller.Administrator administrator -> Role.OWNER;
-            case Caller.LoggedIn user -> caller.administrates() ? Role.OWNER : store.role(tenantId, user.user().id());
-        };
-    }
-
-    private static void require(Role role, Role required) throws AccountException {
-        if (!role.includes(required)) {
-            throw new AccountException(403, "This needs the role " + required.label() + ", yours is " + role.label());
+    /* Routes that an endpoint declares are checked and audited as declared. */
+    private static void addEndpoint(RouteTable<AccountCall.Handler> table, String prefix, TenantEndpoint endpoint) {
+        AccountCall.Handler handler = now(call -> {
+            List<String> path = call.request().path();
+            Response response = endpoint.respond(call.request(), call.tenant().id(), path.subList(3, path.size()));
+            if (response == null) {
+                throw Responses.noRoute(call.request());
+            }
+            return response;
+        });
+        if (endpoint instanceof DeclaredRoutes declared) {
+            declared.routes().forEach(route -> table.add(route.below(prefix), handler));
         }
+        table.addAudited(Route.ANY, prefix + "/{path...}", TENANT_ADMIN, handler);
     }
 
     // ---- tenants
 
+    private Response list() throws SQLException {
+        return Responses.list("tenants", store.tenants(), tenant -> json(tenant).build());
+    }
+
+    private static Response show(AccountCall call) {
+        return Responses.ok(json(call.tenant()).put("role", call.role().label()));
+    }
+
+    private Response rename(AccountCall call) throws ProtocolException, SQLException {
+        Tenant tenant = call.tenant();
+        String name = UserRoutes.name(call.request().json().string("name"));
+        store.renameTenant(tenant.id(), name);
+        return Responses.ok(json(new Tenant(tenant.id(), name, tenant.keys(), tenant.created())));
+    }
+
+    private Response delete(Tenant tenant) throws SQLException {
+        store.removeTenant(tenant.id(), clock.getAsLong());
+        cache.refresh();
+        return Responses.done();
+    }
+
+    private Response addKey(Tenant tenant) throws SQLException {
+        String key = Secrets.secret("");
+        store.addKey(tenant.id(), key);
+        cache.refresh();
+        return keys(List.of(key, tenant.keys().get(0)));
+    }
+
     private Response create(Request request) throws AccountException, ProtocolException, SQLException {
-        callers.requireAdministrator(request);
         JsonObject body = request.json();
         String id = body.string("id");
         if (!ID.matcher(id).matches()) {
@@ -181,23 +164,22 @@ final class TenantRoutes {
         return Response.json(200, JsonObject.of("keys", JsonArray.ofStrings(keys)));
     }
 
-    private Response token(Request request, Caller caller, Tenant tenant, Role role)
-            throws AccountException, ProtocolException {
-        JsonObject body = request.json();
+    private Response token(AccountCall call) throws AccountException, ProtocolException {
+        JsonObject body = call.request().json();
         String document = body.optionalString("document");
         if (document != null && document.length() > MAX_DOCUMENT) {
             throw new ProtocolException("document has " + document.length() + " characters, the limit is "
                     + MAX_DOCUMENT);
         }
-        Role granted = role;
+        Role granted = call.role();
         String wanted = body.optionalString("role");
         if (wanted != null) {
             granted = Role.read(wanted);
-            require(role, granted);
+            AccountAccess.require(call.role(), granted);
         }
         String userId;
         String userName;
-        switch (caller) {
+        switch (call.caller()) {
             case Caller.LoggedIn loggedIn -> {
                 userId = loggedIn.user().id();
                 userName = loggedIn.user().name();
@@ -212,8 +194,8 @@ final class TenantRoutes {
         long now = clock.getAsLong();
         long seconds = options.tokenTime().toSeconds();
         return Responses.ok(JsonObject.builder()
-                .put("token", DocumentTokens.sign(tenant, document == null ? "" : document, granted.scopes(), userId,
-                        userName, now, seconds))
+                .put("token", DocumentTokens.sign(call.tenant(), document == null ? "" : document, granted.scopes(),
+                        userId, userName, now, seconds))
                 .put("expires", (now / 1000 + seconds) * 1000).put("role", granted.label())
                 .put("user", JsonObject.of("id", JsonValue.of(userId), "name", JsonValue.of(userName))));
     }
@@ -225,29 +207,25 @@ final class TenantRoutes {
                 .put("role", member.role().label()).build();
     }
 
-    private Response addMember(JsonObject body, String tenantId)
-            throws AccountException, ProtocolException, SQLException {
-        String user = body.string("user");
-        if (!store.addMember(tenantId, user, Role.read(body.string("role")))) {
+    private Response members(Tenant tenant) throws SQLException {
+        return Responses.list("members", store.members(tenant.id()), TenantRoutes::json);
+    }
+
+    private static Role role(AccountCall call) throws ProtocolException {
+        return Role.read(call.request().json().string("role"));
+    }
+
+    private Response addMember(AccountCall call) throws AccountException, ProtocolException, SQLException {
+        String user = call.request().json().string("user");
+        if (!store.addMember(call.tenant().id(), user, role(call))) {
             throw new AccountException(409, "The user '" + user + "' does not exist or is a member already");
         }
         return Response.json(201, JsonObject.EMPTY);
     }
 
     /* Changes a role, or removes a member if the new one is null. */
-    private Response change(Caller caller, String tenantId, String userId, Role own, @Nullable Role next)
-            throws AccountException, SQLException {
-        Role before = store.role(tenantId, userId);
-        boolean leaves = next == null && caller instanceof Caller.LoggedIn loggedIn
-                && loggedIn.user().id().equals(userId);
-        if (before == null) {
-            throw new AccountException(404, "There is no member '" + userId + "'");
-        }
-        if (!leaves && (!own.manages(before) || next != null && !own.manages(next))) {
-            throw new AccountException(403, "The role " + own.label() + " cannot change " + before.label()
-                    + (next == null ? "" : " to " + next.label()));
-        }
-        return switch (store.changeMember(tenantId, userId, before, next)) {
+    private Response change(AccountCall call, @Nullable Role next) throws AccountException, SQLException {
+        return switch (store.changeMember(call.tenant().id(), call.parameter("user"), call.roleOfOther(), next)) {
             case OK -> Responses.done();
             case MISSING -> throw new AccountException(409, "The role was changed at the same time; try again");
             case LAST_OWNER -> throw new AccountException(409, "The tenant would have no owner; appoint another first");
@@ -261,12 +239,22 @@ final class TenantRoutes {
                 invitation.expires());
     }
 
-    private Response invite(Request request, String tenantId, Role own)
-            throws AccountException, ProtocolException, SQLException {
-        Role role = Role.read(request.json().string("role"));
-        if (!own.manages(role)) {
-            throw new AccountException(403, "The role " + own.label() + " cannot invite " + role.label());
+    private Response invitations(Tenant tenant) throws SQLException {
+        return Responses.list("invitations", store.invitations(tenant.id(), clock.getAsLong()),
+                invitation -> json(invitation).build());
+    }
+
+    private Response withdraw(AccountCall call) throws AccountException, SQLException {
+        String id = call.parameter("invitation");
+        if (!store.removeInvitation(call.tenant().id(), id)) {
+            throw new AccountException(404, "There is no invitation '" + id + "'");
         }
+        return Responses.done();
+    }
+
+    private Response invite(AccountCall call) throws AccountException, ProtocolException, SQLException {
+        String tenantId = call.tenant().id();
+        Role role = role(call);
         String secret = Secrets.secret(Secrets.INVITATION);
         Invitation invitation = new Invitation(Secrets.id(), tenantId, role,
                 clock.getAsLong() + INVITATION_TIME.toMillis());

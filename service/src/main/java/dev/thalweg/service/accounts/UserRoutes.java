@@ -1,11 +1,17 @@
 package dev.thalweg.service.accounts;
 
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+import static dev.thalweg.server.http.internal.route.Permission.USER;
+import static dev.thalweg.service.accounts.AccountCall.now;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.AccountStore.Added;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
 import dev.thalweg.service.accounts.AccountStore.Login;
@@ -51,72 +57,47 @@ final class UserRoutes {
         opened = new Sessions(store, options, clock);
     }
 
-    /** Returns the response, or null if there is no such route. */
-    @Nullable
-    CompletionStage<Response> respond(Request request) throws AccountException, ProtocolException, SQLException {
-        List<String> path = request.path();
-        String id = path.size() == 2 ? path.get(1) : "";
-        Response response = switch (request.method() + " " + (path.isEmpty() ? "" : path.get(0))
-                + (path.size() == 2 ? "/ID" : path.size() > 2 ? "/…" : "")) {
-            case "GET " -> Response.json(200, JsonObject.of("registration", JsonValue.of(options.registration()),
-                    "providers", JsonArray.ofStrings(providers.ids())));
-            case "POST logout" -> logout(request);
-            case "GET me" -> me(callers.user(request).user());
-            case "GET sessions" -> sessions(callers.user(request));
-            case "DELETE sessions/ID" -> {
-                if (!store.removeSession(callers.user(request).user().id(), id)) {
-                    throw new AccountException(404, "You have no session '" + id + "'");
-                }
-                yield Responses.done();
-            }
-            case "POST join" -> join(request, callers.user(request).user());
-            case "GET users" -> {
-                callers.requireAdministrator(request);
-                yield users();
-            }
-            case "PATCH users/ID" -> {
-                callers.requireAdministrator(request);
-                if (callers.of(request).actor().equals(id)) {
-                    throw new AccountException(409, "You cannot change your own rights");
-                }
-                if (!store.setAdministrator(id, request.json().optionalBool("administrator", false))) {
-                    throw new AccountException(404, "There is no user '" + id + "'");
-                }
-                yield Responses.done();
-            }
-            case "DELETE users/ID" -> {
-                callers.requireAdministrator(request);
-                if (!store.removeUser(id)) {
-                    throw new AccountException(404, "There is no user '" + id + "'");
-                }
-                yield Responses.done();
-            }
-            default -> null;
-        };
-        if (response != null) {
-            return CompletableFuture.completedFuture(response);
-        }
-        return switch (request.method() + " " + String.join("/", path)) {
-            case "POST login" -> login(request);
-            case "POST login/code" -> useCode(request);
-            case "GET callback" -> providers.callback(request);
-            case "POST login/complete" -> {
-                requireAllowedCookie(request);
-                yield CompletableFuture.completedFuture(start(request, providers.complete(request), 200));
-            }
-            case "POST register" -> register(request);
-            case "POST users" -> {
-                callers.requireAdministrator(request);
-                yield add(request, null);
-            }
-            case "POST password" -> changePassword(request);
-            default -> request.method().equals("POST") && path.size() == 2 && path.get(0).equals("login")
-                    ? providers.start(request, id)
-                    : null;
-        };
+    void addTo(RouteTable<AccountCall.Handler> table) {
+        table.add("GET", "", ANYONE, now(call -> ways()))
+                .add("POST", "/register", ANYONE, call -> register(call.request()))
+                .add("POST", "/login", ANYONE, call -> login(call.request()))
+                .add("POST", "/login/code", ANYONE, call -> useCode(call.request()))
+                .add("POST", "/login/complete", ANYONE, now(call -> completeLogin(call.request())))
+                .add("POST", "/login/{provider}", ANYONE,
+                        call -> providers.start(call.request(), call.parameter("provider")))
+                .add("GET", "/callback", ANYONE, call -> providers.callback(call.request()))
+                .add("POST", "/logout", USER, now(call -> logout(call.request(), call.user())))
+                .add("GET", "/me", USER, now(call -> me(call.user().user())))
+                .add("POST", "/password", USER, call -> changePassword(call.request(), call.user()))
+                .add("GET", "/sessions", USER, now(call -> sessions(call.user())))
+                .add("DELETE", "/sessions/{session}", USER, now(this::endSession))
+                .add("POST", "/join", USER, now(call -> join(call.request(), call.user().user())))
+                .add("GET", "/users", ADMINISTRATOR, now(call -> users()))
+                .addAudited("POST", "/users", ADMINISTRATOR, call -> add(call.request(), null, false))
+                .addAudited("PATCH", "/users/{user}", ADMINISTRATOR, now(this::changeRights))
+                .addAudited("DELETE", "/users/{user}", ADMINISTRATOR, now(this::remove));
     }
 
     // ---- users
+
+    private Response changeRights(AccountCall call) throws AccountException, ProtocolException, SQLException {
+        String id = call.parameter("user");
+        if (call.caller().actor().equals(id)) {
+            throw new AccountException(409, "You cannot change your own rights");
+        }
+        if (!store.setAdministrator(id, call.request().json().optionalBool("administrator", false))) {
+            throw new AccountException(404, "There is no user '" + id + "'");
+        }
+        return Responses.done();
+    }
+
+    private Response remove(AccountCall call) throws AccountException, SQLException {
+        String id = call.parameter("user");
+        if (!store.removeUser(id)) {
+            throw new AccountException(404, "There is no user '" + id + "'");
+        }
+        return Responses.done();
+    }
 
     private CompletionStage<Response> register(Request request)
             throws AccountException, ProtocolException, SQLException {
@@ -127,11 +108,11 @@ final class UserRoutes {
         requireAllowedCookie(request);
         // Every registration counts as a failed login, so that nobody can register or look for thousands of addresses.
         throttle.start(null, callers.address(request));
-        return add(request, invitation);
+        return add(request, invitation, true);
     }
 
     /* Adds a user with a password. An administrator does not get a session for them. */
-    private CompletionStage<Response> add(Request request, @Nullable String invitation)
+    private CompletionStage<Response> add(Request request, @Nullable String invitation, boolean registers)
             throws AccountException, ProtocolException {
         JsonObject body = request.json();
         String email = email(body);
@@ -139,7 +120,6 @@ final class UserRoutes {
         User user = new User(Secrets.USER + Secrets.id(),
                 name(given == null ? email.substring(0, email.indexOf('@')) : given), email,
                 clock.getAsLong());
-        boolean registers = request.path().equals(List.of("register"));
         return passwords.hash(Passwords.checked(body.string("password"))).thenApply(hash -> Responses.attempt(() -> {
             Added added = store.addUser(user, hash, null, invitation == null ? null : Secrets.hash(invitation),
                     clock.getAsLong());
@@ -253,6 +233,25 @@ final class UserRoutes {
 
     // ---- sessions
 
+    /* Returns how users can log in. */
+    private Response ways() {
+        return Response.json(200, JsonObject.of("registration", JsonValue.of(options.registration()), "providers",
+                JsonArray.ofStrings(providers.ids())));
+    }
+
+    private Response completeLogin(Request request) throws AccountException, ProtocolException, SQLException {
+        requireAllowedCookie(request);
+        return start(request, providers.complete(request), 200);
+    }
+
+    private Response endSession(AccountCall call) throws AccountException, SQLException {
+        String id = call.parameter("session");
+        if (!store.removeSession(call.user().user().id(), id)) {
+            throw new AccountException(404, "You have no session '" + id + "'");
+        }
+        return Responses.done();
+    }
+
     private CompletionStage<Response> login(Request request) throws AccountException, ProtocolException, SQLException {
         JsonObject body = request.json();
         String email = email(body);
@@ -279,9 +278,8 @@ final class UserRoutes {
                 }));
     }
 
-    private CompletionStage<Response> changePassword(Request request)
+    private CompletionStage<Response> changePassword(Request request, Caller.LoggedIn caller)
             throws AccountException, ProtocolException, SQLException {
-        Caller.LoggedIn caller = callers.user(request);
         String email = caller.user().email();
         if (email == null) {
             throw new AccountException(409, "This account has no password");
@@ -314,8 +312,7 @@ final class UserRoutes {
                 : Response.json(status, body.put("session", started.token()).build());
     }
 
-    private Response logout(Request request) throws AccountException, SQLException {
-        Caller.LoggedIn caller = callers.user(request);
+    private Response logout(Request request, Caller.LoggedIn caller) throws SQLException {
         store.removeSession(caller.user().id(), caller.session().id());
         return callers.withCookie(request, Responses.done(), null);
     }

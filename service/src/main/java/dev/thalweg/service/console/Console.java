@@ -1,13 +1,18 @@
 package dev.thalweg.service.console;
 
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.http.HttpEndpoint;
+import dev.thalweg.server.http.internal.route.DeclaredRoutes;
+import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.accounts.Accounts;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,6 +56,13 @@ public final class Console implements AutoCloseable {
                 localFirst);
     }
 
+    private record Endpoint(List<Route> routes, HttpEndpoint checked) implements HttpEndpoint, DeclaredRoutes {
+        @Override
+        public CompletionStage<Response> respond(Request request) throws ProtocolException {
+            return checked.respond(request);
+        }
+    }
+
     private static Thread thread(Runnable task) {
         Thread thread = new Thread(task, "thalweg-console");
         thread.setDaemon(true);
@@ -59,7 +71,8 @@ public final class Console implements AutoCloseable {
 
     /** Returns settings with the pages and routes of the console, which also observes the service from now on. */
     public ServerSettings addTo(ServerSettings settings) {
-        return settings.withEndpoint(PAGES, new ConsolePages()).withEndpoint(ROUTES, accounts.endpoint(routes, threads))
+        return settings.withEndpoint(PAGES, new ConsolePages())
+                .withEndpoint(ROUTES, new Endpoint(routes.routes(), accounts.endpoint(routes, threads)))
                 .withMonitor(ServerMonitor.of(List.of(settings.monitor(), activity, clients)));
     }
 

@@ -1,7 +1,13 @@
 package dev.thalweg.service.console;
 
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+
 import dev.thalweg.bytes.Hex;
 import dev.thalweg.server.http.HttpEndpoint;
+import dev.thalweg.server.http.internal.route.DeclaredRoutes;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The files of the console. They load nothing from other hosts, and browsers run no scripts besides these files, so
  * that text of users cannot become one.
  */
-final class ConsolePages implements HttpEndpoint {
+final class ConsolePages implements HttpEndpoint, DeclaredRoutes {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*\\.(html|css|js|svg)");
     private static final Map<String, String> TYPES = Map.of("html", "text/html", "css", "text/css", "js",
             "text/javascript", "svg", "image/svg+xml");
@@ -33,17 +40,27 @@ final class ConsolePages implements HttpEndpoint {
             + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types 'none'";
 
+    private final RouteTable<BiFunction<Request, Match<?>, Response>> table = new RouteTable<>(ANYONE);
     private final Map<String, Response> files = new ConcurrentHashMap<>();
+
+    ConsolePages() {
+        table.add("GET", "", ANYONE, (request, match) -> file(request, "index.html"))
+                .add("GET", "/{file}", ANYONE, (request, match) -> file(request, match.parameter("file")));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return table.routes();
+    }
 
     @Override
     public CompletionStage<Response> respond(Request request) {
-        return CompletableFuture.completedFuture(find(request));
+        var match = table.find(request.method(), request.path());
+        return CompletableFuture.completedFuture(match == null ? missing() : match.handler().apply(request, match));
     }
 
-    private Response find(Request request) {
-        List<String> path = request.path();
-        String name = path.isEmpty() ? "index.html" : path.get(0);
-        if (!request.method().equals("GET") || path.size() > 1 || !NAME.matcher(name).matches()) {
+    private Response file(Request request, String name) {
+        if (!NAME.matcher(name).matches()) {
             return missing();
         }
         Response file = files.get(name);

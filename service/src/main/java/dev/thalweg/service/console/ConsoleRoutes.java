@@ -1,39 +1,49 @@
 package dev.thalweg.service.console;
 
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.ADMIN_OF_ANY_TENANT;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
-import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.http.internal.route.DeclaredRoutes;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountException;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.accounts.ManagementRoutes;
 import dev.thalweg.service.accounts.Permissions;
+import dev.thalweg.service.operations.Logs;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** The routes of the console. Everyone sees only the tenants that they manage. */
-final class ConsoleRoutes implements ManagementRoutes {
+final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     private static final System.Logger LOG = System.getLogger(ConsoleRoutes.class.getName());
     private static final int MAX_CLIENTS = 500;
     private static final int RETRY_SECONDS = 5;
 
+    private final RouteTable<ConsoleCall.Handler> table = new RouteTable<>(ADMIN_OF_ANY_TENANT, TENANT_ADMIN,
+            ADMINISTRATOR);
     private final Accounts accounts;
     private final ManagedStore store;
     private final Set<String> configured;
     private final Activity activity;
     private final ConnectedClients clients;
     private final DocumentSearch search;
-    private final DocumentRoutes documents;
     private final LocalFirstDocuments localFirst;
 
     ConsoleRoutes(Accounts accounts, ManagedStore store, Set<String> configured, Activity activity,
@@ -43,19 +53,39 @@ final class ConsoleRoutes implements ManagementRoutes {
         this.configured = configured;
         this.activity = activity;
         this.clients = clients;
-        this.documents = documents;
         this.localFirst = localFirst;
         search = new DocumentSearch(store, clients);
+        table.add("GET", "/activity", ADMINISTRATOR, call -> activity(call.request()))
+                .add("GET", "/tenants", ADMIN_OF_ANY_TENANT, call -> tenants(call.permissions()))
+                .add("GET", "/tenants/{tenant}/usage", TENANT_ADMIN, call -> usage(call.match().parameter("tenant")))
+                .add("GET", "/clients", ADMIN_OF_ANY_TENANT, call -> clients(call.permissions()))
+                .add("GET", "/documents", ADMIN_OF_ANY_TENANT,
+                        call -> search.respond(call.request(), call.permissions()))
+                .add("GET", "/local-first", ADMIN_OF_ANY_TENANT, this::findLocalFirst)
+                .add("GET", "/local-first/{tenant}/{document}", TENANT_ADMIN, this::showLocalFirst);
+        documents.addTo(table);
+    }
+
+    @Override
+    public List<Route> routes() {
+        return table.routes();
     }
 
     @Override
     public Response respond(Request request, Permissions permissions)
             throws AccountException, ProtocolException, SQLException {
+        Match<ConsoleCall.Handler> match = table.find(request.method(), request.path());
+        if (match == null) {
+            throw new AccountException(404, "There is no route " + request.method() + " /api/console/"
+                    + String.join("/", request.path()));
+        }
+        check(permissions, match);
         try {
-            Response response = route(request, permissions);
-            if (response == null) {
-                throw new AccountException(404, "There is no route " + request.method() + " /api/console/"
-                        + String.join("/", request.path()));
+            Response response = match.handler().respond(new ConsoleCall(request, permissions, match));
+            if (match.route().audited()) {
+                Map<String, String> details = new LinkedHashMap<>(match.parameters());
+                details.put("address", request.client());
+                Logs.audit(permissions.actor(), request.method().toLowerCase(Locale.ROOT), details);
             }
             return response;
         } catch (StoreException e) {
@@ -65,52 +95,19 @@ final class ConsoleRoutes implements ManagementRoutes {
         }
     }
 
-    private @Nullable Response route(Request request, Permissions permissions)
-            throws AccountException, ProtocolException, SQLException, StoreException {
-        List<String> path = request.path();
-        if (path.size() >= 3 && path.get(0).equals("documents")) {
-            requireManaged(permissions, path.get(1));
-            return documents.respond(request, permissions, new DocumentKey(path.get(1), path.get(2)),
-                    path.subList(3, path.size()));
-        }
-        if (!request.method().equals("GET") || path.isEmpty()) {
-            return null;
-        }
-        if (path.size() == 3 && path.get(0).equals("tenants") && path.get(2).equals("usage")) {
-            requireManaged(permissions, path.get(1));
-            ManagedStore.Usage usage = store.usage(path.get(1));
-            return Response.json(200, JsonObject.builder().put("documents", usage.documents())
-                    .put("bytes", usage.bytes()).build());
-        }
-        if (path.size() == 3 && path.get(0).equals("local-first")) {
-            requireManaged(permissions, path.get(1));
-            JsonObject contents = localFirst.contents(new DocumentKey(path.get(1), path.get(2)),
-                    (int) number(request, "known", -1));
-            if (contents == null) {
-                throw new AccountException(404, "There is no document '" + path.get(2) + "'");
+    private static void check(Permissions permissions, Match<?> match) throws AccountException {
+        switch (match.permission()) {
+            case ADMIN_OF_ANY_TENANT -> {
+                // The accounts pass no other callers to management routes.
             }
-            return Response.json(200, contents);
-        }
-        return path.size() > 1 ? null : switch (path.get(0)) {
-            case "activity" -> {
+            case TENANT_ADMIN -> requireManaged(permissions, match.parameter("tenant"));
+            case ADMINISTRATOR -> {
                 if (!permissions.administrator()) {
                     throw new AccountException(403, "This needs an administrator");
                 }
-                yield Response.json(200, JsonObject.builder().put("samples", activity.since(number(request,
-                        "after", 0))).putIfPresent("full", activity.full()).build());
             }
-            case "tenants" -> tenants(permissions);
-            case "clients" -> Response.json(200, JsonObject.of("clients", new JsonArray(clients.list(
-                    document -> permissions.manages(document.tenantId()), MAX_CLIENTS))));
-            case "documents" -> search.respond(request, permissions);
-            case "local-first" -> {
-                String tenant = request.query().getOrDefault("tenant", "");
-                yield Response.json(200, localFirst.find(names(permissions).keySet().stream()
-                        .filter(id -> tenant.isEmpty() || id.equals(tenant)).toList(),
-                        request.query().getOrDefault("text", "").strip()));
-            }
-            default -> null;
-        };
+            default -> throw new IllegalStateException("the console has no permission " + match.permission());
+        }
     }
 
     private static void requireManaged(Permissions permissions, String tenantId) throws AccountException {
@@ -118,6 +115,37 @@ final class ConsoleRoutes implements ManagementRoutes {
             // The same response as for a tenant that does not exist.
             throw new AccountException(404, "There is no tenant '" + tenantId + "', or you do not manage it");
         }
+    }
+
+    private Response activity(Request request) throws ProtocolException {
+        return Response.json(200, JsonObject.builder().put("samples", activity.since(number(request, "after", 0)))
+                .putIfPresent("full", activity.full()).build());
+    }
+
+    private Response usage(String tenantId) throws StoreException {
+        ManagedStore.Usage usage = store.usage(tenantId);
+        return Response.json(200, JsonObject.builder().put("documents", usage.documents()).put("bytes", usage.bytes())
+                .build());
+    }
+
+    private Response clients(Permissions permissions) {
+        return Response.json(200, JsonObject.of("clients", new JsonArray(clients.list(
+                document -> permissions.manages(document.tenantId()), MAX_CLIENTS))));
+    }
+
+    private Response findLocalFirst(ConsoleCall call) throws SQLException, StoreException {
+        Map<String, String> query = call.request().query();
+        String tenant = query.getOrDefault("tenant", "");
+        return Response.json(200, localFirst.find(names(call.permissions()).keySet().stream()
+                .filter(id -> tenant.isEmpty() || id.equals(tenant)).toList(), query.getOrDefault("text", "").strip()));
+    }
+
+    private Response showLocalFirst(ConsoleCall call) throws AccountException, ProtocolException, StoreException {
+        JsonObject contents = localFirst.contents(call.document(), (int) number(call.request(), "known", -1));
+        if (contents == null) {
+            throw new AccountException(404, "There is no document '" + call.document().documentId() + "'");
+        }
+        return Response.json(200, contents);
     }
 
     /** Returns a number among the query parameters. */

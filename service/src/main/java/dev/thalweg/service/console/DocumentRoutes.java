@@ -1,5 +1,7 @@
 package dev.thalweg.service.console;
 
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -9,6 +11,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -16,14 +19,11 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.accounts.AccountException;
-import dev.thalweg.service.accounts.Permissions;
 import dev.thalweg.service.copy.DocumentObject;
 import dev.thalweg.service.copy.StoredDocument;
-import dev.thalweg.service.operations.Logs;
 import dev.thalweg.storage.GitCommit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,48 +57,55 @@ final class DocumentRoutes {
         server = started;
     }
 
-    /**
-     * Returns the response, or null if there is no such route.
-     *
-     * @param path below that of the document
-     */
-    @Nullable
-    Response respond(Request request, Permissions permissions, DocumentKey document, List<String> path)
-            throws AccountException, ProtocolException, StoreException {
+    void addTo(RouteTable<ConsoleCall.Handler> table) {
+        String document = "/documents/{tenant}/{document}";
+        table.add("GET", document, TENANT_ADMIN, call -> details(call.document()))
+                .addAudited("DELETE", document, TENANT_ADMIN, call -> delete(call.document()))
+                .add("GET", document + "/contents", TENANT_ADMIN, this::current)
+                .add("GET", document + "/operations", TENANT_ADMIN, call -> operations(call.request(), call.document()))
+                .add("GET", document + "/summaries", TENANT_ADMIN, call -> summaries(call.document()))
+                .add("GET", document + "/summaries/{summary}", TENANT_ADMIN,
+                        call -> summary(call.document(), call.match().parameter("summary")));
+    }
+
+    private DocumentStore.Header existing(DocumentKey document) throws AccountException, StoreException {
         DocumentStore.Header header = store.header(document);
         if (header == null) {
             throw new AccountException(404, "There is no document '" + document.documentId() + "'");
         }
-        String route = request.method() + (path.isEmpty() ? "" : " " + path.get(0))
-                + (path.size() == 2 ? "/ID" : path.size() > 2 ? "/…" : "");
-        return switch (route) {
-            case "GET" -> Response.json(200, JsonObject.builder().put("created", header.created())
-                    .put("sequenceNumber", header.headSequenceNumber())
-                    .put("clients", new JsonArray(clients.list(document::equals, Integer.MAX_VALUE))).build());
-            case "DELETE" -> delete(request, permissions, document);
-            case "GET contents" -> ConsoleRoutes.number(request, "known", -1) == header.headSequenceNumber()
-                    ? Response.json(200, JsonObject.of("sequenceNumber", JsonValue.of(header.headSequenceNumber())))
-                    : Response.json(200, contents(document, header));
-            case "GET operations" -> operations(request, document, header.headSequenceNumber());
-            case "GET summaries" -> summaries(document);
-            case "GET summaries/ID" -> {
-                if (!(store.object(document, path.get(1)) instanceof GitCommit)) {
-                    throw new AccountException(404, "There is no summary '" + path.get(1) + "'");
-                }
-                try (StoredDocument then = StoredDocument.summary(store, document, path.get(1))) {
-                    yield Response.json(200, contents(then));
-                }
-            }
-            default -> null;
-        };
+        return header;
     }
 
-    private Response delete(Request request, Permissions permissions, DocumentKey document) throws StoreException {
+    private Response details(DocumentKey document) throws AccountException, StoreException {
+        DocumentStore.Header header = existing(document);
+        return Response.json(200, JsonObject.builder().put("created", header.created())
+                .put("sequenceNumber", header.headSequenceNumber())
+                .put("clients", new JsonArray(clients.list(document::equals, Integer.MAX_VALUE))).build());
+    }
+
+    private Response current(ConsoleCall call) throws AccountException, ProtocolException, StoreException {
+        DocumentStore.Header header = existing(call.document());
+        return ConsoleRoutes.number(call.request(), "known", -1) == header.headSequenceNumber()
+                ? Response.json(200, JsonObject.of("sequenceNumber", JsonValue.of(header.headSequenceNumber())))
+                : Response.json(200, contents(call.document(), header));
+    }
+
+    private Response summary(DocumentKey document, String id)
+            throws AccountException, ProtocolException, StoreException {
+        existing(document);
+        if (!(store.object(document, id) instanceof GitCommit)) {
+            throw new AccountException(404, "There is no summary '" + id + "'");
+        }
+        try (StoredDocument then = StoredDocument.summary(store, document, id)) {
+            return Response.json(200, contents(then));
+        }
+    }
+
+    private Response delete(DocumentKey document) throws AccountException, StoreException {
+        existing(document);
         disconnect(document);
         store.delete(document);
         opened.close(document);
-        Logs.audit(permissions.actor(), "delete", Map.of("tenant", document.tenantId(), "document",
-                document.documentId(), "address", request.client()));
         return Response.json(200, JsonObject.EMPTY);
     }
 
@@ -150,8 +157,9 @@ final class DocumentRoutes {
     }
 
     /* Returns the operations after a sequence number, or the last ones. */
-    private Response operations(Request request, DocumentKey document, int head)
-            throws ProtocolException, StoreException {
+    private Response operations(Request request, DocumentKey document)
+            throws AccountException, ProtocolException, StoreException {
+        int head = existing(document).headSequenceNumber();
         int after = (int) ConsoleRoutes.number(request, "after", Math.max(0, head - OPERATIONS));
         List<JsonValue> operations = new ArrayList<>();
         for (LoggedMessage message : store.page(document, Math.max(after, head - OPERATIONS), head + 1, OPERATIONS,
@@ -179,7 +187,8 @@ final class DocumentRoutes {
                 : json.put("client", clientId).put("user", clients.userName(clientId)).build();
     }
 
-    private Response summaries(DocumentKey document) throws ProtocolException, StoreException {
+    private Response summaries(DocumentKey document) throws AccountException, ProtocolException, StoreException {
+        existing(document);
         List<JsonValue> summaries = new ArrayList<>();
         Version version = Version.latest(store, document);
         while (version != null && summaries.size() < SUMMARIES) {

@@ -1,5 +1,8 @@
 package dev.thalweg.service.levee;
 
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.service.levee.LeveeRoutes.later;
+
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
@@ -11,6 +14,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.NamedSummary;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -47,29 +51,29 @@ final class DocumentAdministration {
         this.clients = clients;
     }
 
-    /**
-     * Returns the response to a {@code GET} request of an administrator.
-     *
-     * @param path below that of the tenant
-     */
-    Response respond(Request request, String tenantId, List<String> path)
-            throws AccountException, ProtocolException, StoreException {
-        return switch (path.get(0) + path.size()) {
-            case "documents1" -> documents(request, tenantId);
-            case "documents2" -> show(new DocumentKey(tenantId, path.get(1)));
-            case "documents3" -> {
-                DocumentKey known = new DocumentKey(tenantId, path.get(1));
-                header(known);
-                yield switch (path.get(2)) {
-                    case "deltas" -> list("deltas", messages(request, known), DocumentAdministration::delta);
-                    case "summaries" -> list("summaries", summaries(request, known), summary -> summary.json);
-                    default -> Answers.notFound();
-                };
-            }
-            case "refs1" -> refs(request, tenantId);
-            case "git3" -> object(request, tenantId, path.get(1), path.get(2));
-            default -> Answers.notFound();
-        };
+    void addTo(RouteTable<LeveeRoutes.Handler> table) {
+        String document = "/{tenant}/documents/{document}";
+        table.add("GET", "/{tenant}/documents", ADMINISTRATOR, later(call -> documents(call.request(), call.tenant())))
+                .add("GET", document, ADMINISTRATOR, later(call -> show(key(call))))
+                .add("GET", document + "/deltas", ADMINISTRATOR, later(this::listDeltas))
+                .add("GET", document + "/summaries", ADMINISTRATOR, later(this::listSummaries))
+                .add("GET", "/{tenant}/refs", ADMINISTRATOR, later(call -> refs(call.request(), call.tenant())))
+                .add("GET", "/{tenant}/git/{kind}/{sha}", ADMINISTRATOR, later(call -> object(call.request(),
+                        call.tenant(), call.match().parameter("kind"), call.match().parameter("sha"))));
+    }
+
+    private static DocumentKey key(LeveeRoutes.Call call) {
+        return new DocumentKey(call.tenant(), call.match().parameter("document"));
+    }
+
+    private Response listDeltas(LeveeRoutes.Call call) throws AccountException, ProtocolException, StoreException {
+        header(key(call));
+        return list("deltas", messages(call.request(), key(call)), DocumentAdministration::delta);
+    }
+
+    private Response listSummaries(LeveeRoutes.Call call) throws AccountException, ProtocolException, StoreException {
+        header(key(call));
+        return list("summaries", summaries(call.request(), key(call)), summary -> summary.json);
     }
 
     @FunctionalInterface

@@ -1,5 +1,8 @@
 package dev.thalweg.service.levee;
 
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+import static dev.thalweg.server.http.internal.route.Permission.USER;
+
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -10,6 +13,7 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.http.HttpEndpoint;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.console.ConnectedClients;
@@ -43,42 +47,50 @@ public final class LeveeAccounts {
         }
         ConnectedClients connected = clients == null ? new ConnectedClients() : clients;
         AccountRequests requests = new AccountRequests(endpoint);
-        HttpEndpoint tenants = new TenantAdministration(accounts, requests,
-                new DocumentAdministration(store, connected));
-        ServerSettings complete = settings.withEndpoint("/api/auth", new LeveeAccounts(requests)::respond)
+        HttpEndpoint tenants = new LeveeRoutes(accounts, requests,
+                new TenantAdministration(accounts, requests, new DocumentAdministration(store, connected))::addTo);
+        ServerSettings complete = settings
+                .withEndpoint("/api/auth", new LeveeRoutes(accounts, requests, new LeveeAccounts(requests)::addRoutes))
                 .withEndpoint("/api/tenants", tenants).withEndpoint("/api/admin/tenants", tenants)
-                .withEndpoint(ProviderLogins.PATH, new ProviderLogins(accounts));
+                .withEndpoint(ProviderLogins.PATH,
+                        new LeveeRoutes(accounts, requests, new ProviderLogins(accounts)::addTo));
         return clients != null ? complete
                 : complete.withMonitor(ServerMonitor.of(List.of(complete.monitor(), connected)));
     }
 
-    private CompletionStage<Response> respond(Request request) throws ProtocolException {
-        return switch (request.method() + " " + String.join("/", request.path())) {
-            case "POST register" -> {
-                JsonObject body = request.json();
-                String email = Answers.text(body, "email");
-                if (email.indexOf('@') < 1) {
-                    yield error("invalid_email", "Invalid email address");
-                }
-                if (Answers.text(body, "password").length() < MIN_PASSWORD) {
-                    yield error("password_too_short", "Password must have at least " + MIN_PASSWORD + " characters");
-                }
-                yield accounts.send(request, "POST", List.of("register"), JsonObject.builder().put("email", email)
-                        .put("password", Answers.text(body, "password"))
-                        .putIfPresent("name", body.get("display_name"))
-                        .putIfPresent("invitation", body.get("invitation")).build(), LeveeAccounts::session,
-                        status -> status == 403 ? "forbidden" : "registration_failed");
-            }
-            case "POST login" -> accounts.send(request, "POST", List.of("login"), JsonObject.builder()
-                    .put("email", Answers.text(request.json(), "email"))
-                    .put("password", Answers.text(request.json(), "password")).build(), LeveeAccounts::session,
-                    status -> "invalid_credentials");
-            case "GET me" -> accounts.send(request, "GET", List.of("me"), null,
-                    body -> JsonObject.of("user", user(body)), Answers::code);
-            case "POST logout" -> accounts.send(request, "POST", List.of("logout"), null,
-                    body -> JsonObject.of("message", new JsonString("logged out")), Answers::code);
-            default -> CompletableFuture.completedFuture(Answers.notFound());
-        };
+    private void addRoutes(RouteTable<LeveeRoutes.Handler> table) {
+        table.add("POST", "/register", ANYONE, call -> register(call.request()))
+                .add("POST", "/login", ANYONE, call -> login(call.request()))
+                .add("GET", "/me", USER, call -> CompletableFuture
+                        .completedFuture(Response.json(200, JsonObject.of("user", user(call.caller())))))
+                .add("POST", "/logout", USER, call -> logout(call.request()));
+    }
+
+    private CompletionStage<Response> register(Request request) throws ProtocolException {
+        JsonObject body = request.json();
+        String email = Answers.text(body, "email");
+        if (email.indexOf('@') < 1) {
+            return error("invalid_email", "Invalid email address");
+        }
+        if (Answers.text(body, "password").length() < MIN_PASSWORD) {
+            return error("password_too_short", "Password must have at least " + MIN_PASSWORD + " characters");
+        }
+        return accounts.send(request, "POST", List.of("register"), JsonObject.builder().put("email", email)
+                .put("password", Answers.text(body, "password")).putIfPresent("name", body.get("display_name"))
+                .putIfPresent("invitation", body.get("invitation")).build(), LeveeAccounts::session,
+                status -> status == 403 ? "forbidden" : "registration_failed");
+    }
+
+    private CompletionStage<Response> login(Request request) throws ProtocolException {
+        JsonObject body = request.json();
+        return accounts.send(request, "POST", List.of("login"), JsonObject.builder()
+                .put("email", Answers.text(body, "email")).put("password", Answers.text(body, "password")).build(),
+                LeveeAccounts::session, status -> "invalid_credentials");
+    }
+
+    private CompletionStage<Response> logout(Request request) throws ProtocolException {
+        return accounts.send(request, "POST", List.of("logout"), null,
+                body -> JsonObject.of("message", new JsonString("logged out")), Answers::code);
     }
 
     private static CompletionStage<Response> error(String code, String message) {

@@ -1,17 +1,18 @@
 package dev.thalweg.service.levee;
 
-import dev.thalweg.server.http.HttpEndpoint;
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.accounts.RedirectLogin;
 import dev.thalweg.service.console.Console;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Levee's routes for logging in with GitHub and other providers. */
-final class ProviderLogins implements HttpEndpoint {
+final class ProviderLogins {
     static final String PATH = "/auth";
     /* Levee always has this provider, but it may lack the configuration. */
     private static final String GITHUB = "github";
@@ -22,14 +23,14 @@ final class ProviderLogins implements HttpEndpoint {
         logins = accounts.redirectLogin(PATH, Console.PAGES + "/");
     }
 
-    @Override
-    public CompletionStage<Response> respond(Request request) {
-        List<String> path = request.path();
-        boolean returns = path.size() == 2 && path.get(1).equals("callback");
-        if (!request.method().equals("GET") || path.size() != 1 && !returns) {
-            return CompletableFuture.completedFuture(Answers.notFound());
-        }
-        String provider = path.get(0);
+    void addTo(RouteTable<LeveeRoutes.Handler> table) {
+        table.add("GET", "/{provider}", ANYONE, call -> respond(call, false))
+                .add("GET", "/{provider}/callback", ANYONE, call -> respond(call, true));
+    }
+
+    private CompletionStage<Response> respond(LeveeRoutes.Call call, boolean returns) {
+        Request request = call.request();
+        String provider = call.match().parameter("provider");
         if (!logins.knows(provider) && !(returns && provider.equals(GITHUB))) {
             return CompletableFuture.completedFuture(provider.equals(GITHUB)
                     ? Answers.error(500, "oauth_not_configured", "The service has no login with GitHub")

@@ -1,20 +1,22 @@
 package dev.thalweg.service.levee;
 
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_USER;
+import static dev.thalweg.service.levee.LeveeRoutes.later;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.Scopes;
-import dev.thalweg.server.http.HttpEndpoint;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.AccountException;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.accounts.Secrets;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /** Levee's routes for tenants: their keys, document tokens for members, and their documents. */
-final class TenantAdministration implements HttpEndpoint {
-    /* Levee's clients and tests expect an hour. */
-    private static final Duration TOKEN_TIME = Duration.ofHours(1);
-    /* Levee's tests reject summary:write here. The service accepts this scope instead. */
-    private static final List<String> MEMBER = List.of(Scopes.READ, Scopes.WRITE, "doc:summarize");
-
+final class TenantAdministration {
     private final Accounts accounts;
     private final AccountRequests requests;
     private final DocumentAdministration documents;
@@ -38,49 +35,33 @@ final class TenantAdministration implements HttpEndpoint {
         this.documents = documents;
     }
 
-    @Override
-    public CompletionStage<Response> respond(Request request) {
-        List<String> path = request.path();
-        String route = request.method() + path.size() + (path.size() > 1 ? path.get(1) : "");
-        if (route.equals("POST2token-mint")) {
-            return Answers.later(() -> token(request, path.get(0)));
-        }
-        // The accounts hide from others which tenants exist; Levee rejects everyone but administrators first.
-        return Answers.later(() -> {
-            accounts.requireAdministrator(request);
-            return Response.json(200, JsonObject.EMPTY);
-        }).thenCompose(allowed -> {
-            try {
-                return allowed.status() == 200 ? manage(request, route, path)
-                        : CompletableFuture.completedFuture(allowed);
-            } catch (ProtocolException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-        });
-    }
-
-    private CompletionStage<Response> manage(Request request, String route, List<String> path)
-            throws ProtocolException {
-        String tenant = path.isEmpty() ? "" : path.get(0);
-        return switch (route) {
-            case "GET0" -> requests.send(request, "GET", List.of("tenants"), null, UnaryOperator.identity(),
-                    Answers::code);
-            case "POST0" -> create(request);
-            case "GET1" -> show(request, tenant);
-            case "PUT1" -> Answers.later(() -> replace(request, tenant));
-            case "DELETE1" -> requests.send(request, "DELETE", List.of("tenants", tenant), null,
-                    body -> JsonObject.of("message", new JsonString("Tenant unregistered")), Answers::code);
-            case "POST3secrets" -> Answers.later(() -> regenerate(request, tenant, path.get(2)));
-            default -> path.size() < 2 || !request.method().equals("GET")
-                    ? CompletableFuture.completedFuture(Answers.notFound())
-                    : Answers.later(() -> documents.respond(request, tenant, path.subList(1, path.size())));
-        };
+    /* The accounts hide from others which tenants exist; Levee rejects everyone but administrators first. */
+    void addTo(RouteTable<LeveeRoutes.Handler> table) {
+        table.add("POST", "/{tenant}/token-mint", TENANT_USER, later(TenantAdministration::token))
+                .add("GET", "", ADMINISTRATOR, call -> list(call.request()))
+                .addAudited("POST", "", ADMINISTRATOR, call -> create(call.request()))
+                .add("GET", "/{tenant}", ADMINISTRATOR, call -> show(call.request(), call.tenant()))
+                .addAudited("PUT", "/{tenant}", ADMINISTRATOR, later(call -> replace(call.request(), call.tenant())))
+                .addAudited("DELETE", "/{tenant}", ADMINISTRATOR, call -> delete(call.request(), call.tenant()))
+                .addAudited("POST", "/{tenant}/secrets/{slot}", ADMINISTRATOR,
+                        later(call -> regenerate(call.request(), call.tenant(), call.match().parameter("slot"))));
+        documents.addTo(table);
+        table.otherwise("", ADMINISTRATOR, call -> CompletableFuture.completedFuture(Answers.notFound()));
     }
 
     // ---- tenants and their keys
 
+    private CompletionStage<Response> list(Request request) throws ProtocolException {
+        return requests.send(request, "GET", List.of("tenants"), null, UnaryOperator.identity(), Answers::code);
+    }
+
+    private CompletionStage<Response> delete(Request request, String tenant) throws ProtocolException {
+        return requests.send(request, "DELETE", List.of("tenants", tenant), null,
+                body -> JsonObject.of("message", new JsonString("Tenant unregistered")), Answers::code);
+    }
+
     private CompletionStage<Response> create(Request request) throws ProtocolException {
-        JsonObject body = request.body().isEmpty() ? JsonObject.EMPTY : request.json();
+        JsonObject body = LeveeRoutes.body(request);
         String id = Answers.text(body, "id");
         String name = Answers.text(body, "name");
         String secret = Answers.text(body, "secret");
@@ -121,7 +102,7 @@ final class TenantAdministration implements HttpEndpoint {
 
     private Response replace(Request request, String tenant)
             throws AccountException, ProtocolException, SQLException {
-        String secret = Answers.text(request.body().isEmpty() ? JsonObject.EMPTY : request.json(), "secret");
+        String secret = Answers.text(LeveeRoutes.body(request), "secret");
         if (secret.isEmpty()) {
             return Answers.error(422, "missing_fields", "Missing required fields: secret");
         }
@@ -141,20 +122,9 @@ final class TenantAdministration implements HttpEndpoint {
 
     // ---- document tokens
 
-    private Response token(Request request, String tenant) throws ProtocolException, SQLException {
-        JsonObject body = request.body().isEmpty() ? JsonObject.EMPTY : request.json();
-        try {
-            Accounts.IssuedToken issued = accounts.token(request, tenant, Answers.text(body, "documentId"),
-                    TOKEN_TIME, MEMBER);
-            return !(body.get("documentId") instanceof JsonString)
-                    ? Answers.text(400, "Missing required field: documentId")
-                    : Response.json(200, JsonObject.builder().put("jwt", issued.token())
-                            .put("expiresIn", TOKEN_TIME.toSeconds())
-                            .put("user", JsonObject.of("id", new JsonString(issued.userId()), "name",
-                                    new JsonString(issued.userName())))
-                            .build());
-        } catch (AccountException e) {
-            return Answers.text(e.status(), String.valueOf(e.getMessage()));
-        }
+    private static Response token(LeveeRoutes.Call call) throws ProtocolException {
+        return LeveeRoutes.body(call.request()).get("documentId") instanceof JsonString
+                ? Response.json(200, call.caller())
+                : Answers.text(400, "Missing required field: documentId");
     }
 }

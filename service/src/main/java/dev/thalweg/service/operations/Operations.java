@@ -1,11 +1,17 @@
 package dev.thalweg.service.operations;
 
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class Operations implements AutoCloseable {
     private static final String PLAIN = "text/plain; charset=utf-8";
 
+    private final RouteTable<HttpHandler> table = new RouteTable<HttpHandler>(ANYONE)
+            .add("GET", "/metrics", ANYONE, this::sendMetrics)
+            .add("GET", "/live", ANYONE, Operations::sendLiveness)
+            .add("GET", "/ready", ANYONE, this::sendReadiness);
     private final Metrics metrics;
     private final @Nullable HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(2, task -> {
@@ -65,23 +75,33 @@ public final class Operations implements AutoCloseable {
 
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String path = exchange.getRequestURI().getPath();
             if (!exchange.getRequestMethod().equals("GET") && !exchange.getRequestMethod().equals("HEAD")) {
                 send(exchange, 405, PLAIN, "Only GET is supported\n");
                 return;
             }
-            switch (path) {
-                case "/metrics" -> send(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
-                case "/live" -> {
-                    // Other fatal errors end the process.
-                    boolean locked = ManagementFactory.getThreadMXBean().findDeadlockedThreads() != null;
-                    send(exchange, locked ? 503 : 200, PLAIN, locked ? "Threads wait for each other\n" : "ok\n");
-                }
-                case "/ready" -> send(exchange, unready.isEmpty() ? 200 : 503, PLAIN,
-                        (unready.isEmpty() ? "ok" : unready) + "\n");
-                default -> send(exchange, 404, PLAIN, "The paths are /metrics, /live and /ready\n");
+            Match<HttpHandler> match = table.find("GET",
+                    List.of(exchange.getRequestURI().getPath().substring(1).split("/", -1)));
+            if (match == null) {
+                send(exchange, 404, PLAIN, "The paths are /metrics, /live and /ready\n");
+            } else {
+                match.handler().handle(exchange);
             }
         }
+    }
+
+    private void sendMetrics(HttpExchange exchange) throws IOException {
+        send(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.text());
+    }
+
+    private static void sendLiveness(HttpExchange exchange) throws IOException {
+        // Other fatal errors end the process.
+        boolean locked = ManagementFactory.getThreadMXBean().findDeadlockedThreads() != null;
+        send(exchange, locked ? 503 : 200, PLAIN, locked ? "Threads wait for each other\n" : "ok\n");
+    }
+
+    private void sendReadiness(HttpExchange exchange) throws IOException {
+        String reason = unready;
+        send(exchange, reason.isEmpty() ? 200 : 503, PLAIN, (reason.isEmpty() ? "ok" : reason) + "\n");
     }
 
     private static void send(HttpExchange exchange, int status, String type, String text) throws IOException {

@@ -1,11 +1,17 @@
 package dev.thalweg.service.webhooks;
 
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
+
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.DeclaredRoutes;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.AccountException;
 import dev.thalweg.service.accounts.Secrets;
 import dev.thalweg.service.accounts.TenantEndpoint;
@@ -18,12 +24,29 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Routes that manage the webhooks of a tenant. Blocks. */
-final class WebhookRoutes implements TenantEndpoint {
+final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
+    private record Call(Request request, String tenantId, Match<?> match) {}
+
+    private interface Handler {
+        Response respond(Call call) throws AccountException, ProtocolException, SQLException;
+    }
+
     private static final int MAX_WEBHOOKS = 20;
     private static final int MAX_DELIVERIES = 100;
     private static final Duration FORMER_SECRET = Duration.ofHours(24);
     private static final String SWITCHED_OFF = "Switched off by an administrator of the tenant";
 
+    /* The accounts check and audit these routes as they are declared. */
+    private final RouteTable<Handler> table = new RouteTable<Handler>(TENANT_ADMIN)
+            .add("GET", "", TENANT_ADMIN, this::webhooks)
+            .addAudited("POST", "", TENANT_ADMIN, call -> create(call.request.json(), call.tenantId))
+            .add("GET", "/{webhook}", TENANT_ADMIN, call -> Response.json(200, json(webhook(call))))
+            .addAudited("PATCH", "/{webhook}", TENANT_ADMIN, call -> change(webhook(call), call.request.json()))
+            .addAudited("DELETE", "/{webhook}", TENANT_ADMIN, call -> remove(webhook(call)))
+            .addAudited("POST", "/{webhook}/secret", TENANT_ADMIN, call -> rotate(webhook(call)))
+            .addAudited("POST", "/{webhook}/test", TENANT_ADMIN, call -> test(webhook(call)))
+            .add("GET", "/{webhook}/deliveries", TENANT_ADMIN, call -> deliveries(call.request, webhook(call)))
+            .addAudited("POST", "/{webhook}/deliveries/{event}", TENANT_ADMIN, this::repeat);
     private final WebhookStore store;
     private final TargetPolicy policy;
     private final Runnable changed;
@@ -40,42 +63,48 @@ final class WebhookRoutes implements TenantEndpoint {
     @Override
     public @Nullable Response respond(Request request, String tenantId, List<String> path)
             throws AccountException, ProtocolException, SQLException {
-        if (path.isEmpty()) {
-            return switch (request.method()) {
-                case "GET" -> list("webhooks", store.webhooks(tenantId), WebhookRoutes::json);
-                case "POST" -> create(request.json(), tenantId);
-                default -> null;
-            };
+        Match<Handler> match = table.find(request.method(), path);
+        return match == null ? null : match.handler().respond(new Call(request, tenantId, match));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return table.routes();
+    }
+
+    private Response webhooks(Call call) throws SQLException {
+        return list("webhooks", store.webhooks(call.tenantId), WebhookRoutes::json);
+    }
+
+    /* Returns the webhook in the path, if it belongs to the tenant. */
+    private Webhook webhook(Call call) throws AccountException, SQLException {
+        String id = call.match.parameter("webhook");
+        Webhook webhook = store.webhook(id);
+        if (webhook == null || !webhook.tenantId().equals(call.tenantId)) {
+            throw new AccountException(404, "There is no webhook '" + id + "'");
         }
-        Webhook webhook = store.webhook(path.get(0));
-        if (webhook == null || !webhook.tenantId().equals(tenantId)) {
-            throw new AccountException(404, "There is no webhook '" + path.get(0) + "'");
+        return webhook;
+    }
+
+    private Response remove(Webhook webhook) throws SQLException {
+        store.remove(webhook.id());
+        return done();
+    }
+
+    private Response rotate(Webhook webhook) throws SQLException {
+        String secret = Signature.secret();
+        long expires = clock.getAsLong() + FORMER_SECRET.toMillis();
+        store.rotate(webhook.id(), secret, expires);
+        return Response.json(200, JsonObject.of("secret", JsonValue.of(secret), "formerExpires",
+                JsonValue.of((double) expires)));
+    }
+
+    private Response repeat(Call call) throws AccountException, SQLException {
+        String event = call.match.parameter("event");
+        if (!store.repeat(webhook(call).id(), event, clock.getAsLong())) {
+            throw new AccountException(404, "There is no delivery '" + event + "'");
         }
-        String route = request.method() + (path.size() > 1 ? " " + path.get(1) : "") + (path.size() == 3 ? "/ID" : "");
-        return path.size() > 3 ? null : switch (route) {
-            case "GET" -> Response.json(200, json(webhook));
-            case "PATCH" -> change(request.json(), webhook);
-            case "DELETE" -> {
-                store.remove(webhook.id());
-                yield done();
-            }
-            case "POST secret" -> {
-                String secret = Signature.secret();
-                long expires = clock.getAsLong() + FORMER_SECRET.toMillis();
-                store.rotate(webhook.id(), secret, expires);
-                yield Response.json(200, JsonObject.of("secret", JsonValue.of(secret), "formerExpires",
-                        JsonValue.of((double) expires)));
-            }
-            case "POST test" -> test(webhook);
-            case "GET deliveries" -> deliveries(request, webhook);
-            case "POST deliveries/ID" -> {
-                if (!store.repeat(webhook.id(), path.get(2), clock.getAsLong())) {
-                    throw new AccountException(404, "There is no delivery '" + path.get(2) + "'");
-                }
-                yield done();
-            }
-            default -> null;
-        };
+        return done();
     }
 
     private Response done() {
@@ -124,7 +153,7 @@ final class WebhookRoutes implements TenantEndpoint {
         return Response.json(201, json(webhook).with("secret", JsonValue.of(webhook.secret())));
     }
 
-    private Response change(JsonObject body, Webhook webhook) throws ProtocolException, SQLException {
+    private Response change(Webhook webhook, JsonObject body) throws ProtocolException, SQLException {
         String url = body.optionalString("url");
         boolean enabled = body.optionalBool("enabled", webhook.disabled() == null);
         store.change(webhook.id(), url == null ? webhook.url() : policy.check(url).toString(),

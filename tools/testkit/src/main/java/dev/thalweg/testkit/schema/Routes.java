@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All routes of the service that respond with JSON. */
+/**
+ * Describes the bodies of the routes for the OpenAPI document. The service declares them in its route tables, with which
+ * {@code RoutesTest} compares that document.
+ */
 public final class Routes {
     private static final JsonType EMPTY = JsonType.object();
 
@@ -91,8 +94,10 @@ public final class Routes {
         post("/git/trees", "Stores a tree.", "NewTree", 201, "GitTree");
         get("/git/summaries/{commit}", "Returns a whole summary. The latest has the id latest.", "SummaryDownload");
         post("/git/summaries", "Stores a whole summary.", "SummaryUpload", 201, "StoredSummary");
+        add("GET", "/git/refs", "Returns the ref of the document in a list.", null, 200, ref("GitRef").list());
         get("/git/refs/{ref}", "Returns the commit of a ref.", "GitRef");
         post("/git/refs", "Stores a ref.", "NewRef", 201, "GitRef");
+        post("/git/refs/{ref}", "Stores the ref that the body names; the path is ignored.", "NewRef", 201, "GitRef");
         add("PATCH", "/git/refs/{ref}", "Changes a ref.", JsonType.object(JsonType.required("sha", TEXT, "")), 200,
                 ref("GitRef"));
     }

@@ -1,13 +1,17 @@
 package dev.thalweg.server.http.internal.rest;
 
+import static dev.thalweg.server.http.internal.route.Permission.OBJECT_READER;
+import static dev.thalweg.server.http.internal.route.Permission.OBJECT_WRITER;
+
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.http.internal.rest.RestRoutes.Handler;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
@@ -31,6 +35,24 @@ import org.jspecify.annotations.Nullable;
  * the document; objects of one document are not readable with a token for another. Blocks.
  */
 final class GitRoutes {
+    private static final String GIT = "/repos/{tenant}/git";
+
+    static final RouteTable<Handler<GitRoutes>> TABLE = new RouteTable<Handler<GitRoutes>>(OBJECT_READER, OBJECT_WRITER)
+            .add("GET", "/repos/{tenant}/commits", OBJECT_READER, GitRoutes::versions)
+            .add("GET", GIT + "/blobs/{sha}", OBJECT_READER, GitRoutes::readBlob)
+            .add("POST", GIT + "/blobs", OBJECT_WRITER, GitRoutes::keepBlob)
+            .add("GET", GIT + "/trees/{sha}", OBJECT_READER, GitRoutes::readTree)
+            .add("POST", GIT + "/trees", OBJECT_WRITER, GitRoutes::keepTree)
+            .add("GET", GIT + "/commits/{sha}", OBJECT_READER, GitRoutes::readCommit)
+            .add("POST", GIT + "/commits", OBJECT_WRITER, GitRoutes::keepCommit)
+            .add("GET", GIT + "/summaries/{commit}", OBJECT_READER, GitRoutes::readSummary)
+            .add("POST", GIT + "/summaries", OBJECT_WRITER, GitRoutes::keepSummary)
+            .add("GET", GIT + "/refs", OBJECT_READER, GitRoutes::listRefs)
+            .add("POST", GIT + "/refs", OBJECT_WRITER, GitRoutes::createRef)
+            .add("GET", GIT + "/refs/{ref...}", OBJECT_READER, GitRoutes::readRef)
+            .add("POST", GIT + "/refs/{ref...}", OBJECT_WRITER, GitRoutes::createRef)
+            .add("PATCH", GIT + "/refs/{ref...}", OBJECT_WRITER, GitRoutes::changeRef);
+
     /* The document for objects that are sent with a token for no document, which Levee permits. */
     private static final String SHARED = "_objects";
     private static final int MAX_REF = 1024;
@@ -43,79 +65,56 @@ final class GitRoutes {
 
     private final DocumentStore store;
     private final Writes writes;
-    private final RestAccess access;
     private final SummaryRoutes summaries;
     private final DocumentStorage documents;
 
-    GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents, RestAccess access) {
+    GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents) {
         this.store = store;
         this.writes = writes;
-        this.access = access;
         this.summaries = new SummaryRoutes(store, documents);
         this.documents = documents;
     }
 
-    /**
-     * Returns the response, or null when there is no such route.
-     *
-     * @param path after the tenant
-     * @param reserved bytes of memory for a large object
-     * @throws MemoryNeeded if the object needs more
-     */
-    @Nullable
-    RestResponse answer(RestRequest request, String tenantId, List<String> path, long reserved)
-            throws Refusal, ProtocolException, StoreException, MemoryNeeded {
-        boolean reads = request.method().equals("GET");
-        boolean sends = request.method().equals("POST");
-        if (path.get(0).equals("commits") && path.size() == 1 && reads) {
-            return versions(request, document(request, tenantId, false));
-        }
-        if (!path.get(0).equals("git") || path.size() < 2) {
-            return null;
-        }
-        if (path.get(1).equals("refs")) {
-            return refs(request, tenantId, String.join("/", path.subList(2, path.size())));
-        }
-        if (path.get(1).equals("summaries")) {
-            if (reads && path.size() == 3) {
-                return summaries.read(document(request, tenantId, false), path.get(2), reserved);
-            }
-            return sends && path.size() == 2
-                    ? summaries.write(document(request, tenantId, true), request.json())
-                    : null;
-        }
-        if (reads && path.size() == 3) {
-            DocumentKey key = document(request, tenantId, false);
-            SummaryStore objects = objects(key);
-            String id = path.get(2);
-            ObjectInfo info = store.objectInfo(key, id);
-            requireMemory(info == null ? 0 : info.size(), reserved);
-            return switch (path.get(1)) {
-                case "blobs" -> RestResponse.immutable(id, GitJson.blob(found(objects, id, GitBlob.class))
-                        .with("url", url(key, "blobs", id)));
-                case "trees" -> {
-                    found(objects, id, GitTree.class);
-                    boolean recursive = "1".equals(request.query().get("recursive"));
-                    boolean blobs = "1".equals(request.query().get("blobs"));
-                    SmallBlobs along = new SmallBlobs();
-                    List<SummaryStore.Listed> parts = objects.list(id, recursive, blobs ? along : null);
-                    yield RestResponse.immutable(id + (recursive ? "-r" : "") + (blobs ? "-b" : ""),
-                            GitJson.tree(id, parts, along));
-                }
-                case "commits" -> RestResponse.immutable(id,
-                        commit(key, id, found(objects, id, GitCommit.class)));
-                default -> null;
-            };
-        }
-        if (sends && path.size() == 2) {
-            return switch (path.get(1)) {
-                case "blobs" -> keepBlob(request, document(request, tenantId, true));
-                case "trees" -> keepTree(request, document(request, tenantId, true));
-                case "commits" -> keepCommit(request, document(request, tenantId, true));
-                default -> null;
-            };
-        }
-        return null;
+    private RestResponse readBlob(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
+        DocumentKey key = document(call);
+        String id = requested(call, key);
+        return RestResponse.immutable(id,
+                GitJson.blob(found(objects(key), id, GitBlob.class)).with("url", url(key, "blobs", id)));
+    }
+
+    private RestResponse readTree(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
+        DocumentKey key = document(call);
+        String id = requested(call, key);
+        SummaryStore objects = objects(key);
+        found(objects, id, GitTree.class);
+        boolean recursive = "1".equals(call.request().query().get("recursive"));
+        boolean blobs = "1".equals(call.request().query().get("blobs"));
+        SmallBlobs along = new SmallBlobs();
+        List<SummaryStore.Listed> parts = objects.list(id, recursive, blobs ? along : null);
+        return RestResponse.immutable(id + (recursive ? "-r" : "") + (blobs ? "-b" : ""),
+                GitJson.tree(id, parts, along));
+    }
+
+    private RestResponse readCommit(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
+        DocumentKey key = document(call);
+        String id = requested(call, key);
+        return RestResponse.immutable(id, commit(key, id, found(objects(key), id, GitCommit.class)));
+    }
+
+    /* Returns the id of the requested object, if there is memory for it. */
+    private String requested(RestCall call, DocumentKey key) throws StoreException, MemoryNeeded {
+        String id = call.parameter("sha");
+        ObjectInfo info = store.objectInfo(key, id);
+        requireMemory(info == null ? 0 : info.size(), call.reserved());
+        return id;
+    }
+
+    private RestResponse readSummary(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
+        return summaries.read(document(call), call.parameter("commit"), call.reserved());
+    }
+
+    private RestResponse keepSummary(RestCall call) throws Refusal, ProtocolException, StoreException {
+        return summaries.write(document(call), call.request().json());
     }
 
     /** Requires that memory for a response with large objects is reserved. */
@@ -125,12 +124,11 @@ final class GitRoutes {
         }
     }
 
-    private DocumentKey document(RestRequest request, String tenantId, boolean writes)
-            throws Refusal, ProtocolException, StoreException {
-        TokenClaims claims = access.forTenant(request, tenantId);
-        if (writes && !claims.allows(Scopes.WRITE) && !claims.allows(Scopes.SUMMARY_WRITE)) {
-            throw new Refusal(403, "Token missing required scope: " + Scopes.WRITE);
-        }
+    /* Returns the document of the token, if it exists and has space for what a route writes. */
+    private DocumentKey document(RestCall call) throws Refusal, ProtocolException, StoreException {
+        TokenClaims claims = call.claims();
+        String tenantId = call.parameter("tenant");
+        boolean writes = call.match().permission() == OBJECT_WRITER;
         DocumentKey key = new DocumentKey(tenantId, claims.documentId().isEmpty() ? SHARED : claims.documentId());
         if (writes && claims.documentId().isEmpty()) {
             documents.createIfMissing(key);
@@ -144,10 +142,10 @@ final class GitRoutes {
         return key;
     }
 
-    private RestResponse versions(RestRequest request, DocumentKey key)
-            throws Refusal, ProtocolException, StoreException {
-        String wanted = request.query().getOrDefault("sha", key.documentId());
-        int count = Math.max(1, Math.min(request.number("count", 1), 100));
+    private RestResponse versions(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        String wanted = call.request().query().getOrDefault("sha", key.documentId());
+        int count = Math.max(1, Math.min(call.request().number("count", 1), 100));
         SummaryStore objects = objects(key);
         String id = GitObject.isId(wanted) ? wanted : store.ref(key, wanted);
         if (id == null) {
@@ -169,18 +167,20 @@ final class GitRoutes {
         return RestResponse.ok(new JsonArray(versions));
     }
 
-    private RestResponse keepBlob(RestRequest request, DocumentKey key) throws ProtocolException, StoreException {
-        GitBlob blob = new GitBlob(GitJson.readBlob(request.json()));
+    private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        GitBlob blob = new GitBlob(GitJson.readBlob(call.request().json()));
         writes.make(new StoreWrite.Put(key, List.of(blob)));
         return RestResponse
                 .created(JsonObject.of("sha", JsonValue.of(blob.id()), "url", url(key, "blobs", blob.id())));
     }
 
-    private RestResponse keepTree(RestRequest request, DocumentKey key) throws ProtocolException, StoreException {
+    private RestResponse keepTree(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
         StagedObjects staged = new StagedObjects(store, key);
         SummaryStore objects = new SummaryStore(staged);
         List<GitTree.Entry> entries = new ArrayList<>();
-        for (GitTree.Entry entry : GitJson.readNewTree(request.json())) {
+        for (GitTree.Entry entry : GitJson.readNewTree(call.request().json())) {
             entries.add(entry.id().startsWith("/") ? taken(objects, key, entry) : entry);
         }
         GitTree tree = objects.putIncompleteTree(entries);
@@ -194,9 +194,9 @@ final class GitRoutes {
         return RestResponse.created(GitJson.tree(tree.id(), parts));
     }
 
-    private RestResponse keepCommit(RestRequest request, DocumentKey key)
-            throws Refusal, ProtocolException, StoreException {
-        JsonObject body = request.json();
+    private RestResponse keepCommit(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        JsonObject body = call.request().json();
         String tree = body.string("tree");
         found(objects(key), tree, GitTree.class);
         JsonObject author = body.optionalObject("author");
@@ -257,49 +257,58 @@ final class GitRoutes {
         return null;
     }
 
+    private RestResponse listRefs(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        String latest = store.ref(key, key.documentId());
+        return RestResponse.ok(latest == null ? JsonArray.EMPTY
+                : JsonArray.of(ref("refs/heads/" + key.documentId(), latest)));
+    }
+
+    private RestResponse readRef(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        String name = call.parameter("ref");
+        boolean levee = LeveeDialect.of(call.request());
+        String ref = name.startsWith("heads/") ? name.substring("heads/".length()) : name;
+        String target = store.ref(key, ref);
+        target = target == null ? store.ref(key, wished(name)) : target;
+        if (target == null || levee && ref.equals(key.documentId()) && empty(objects(key), target)) {
+            throw new Refusal(404, "No ref " + name);
+        }
+        return RestResponse.ok(ref(levee ? FULL + name : name, target));
+    }
+
     /*
      * A document's own ref changes only when a summary is acknowledged. A request of a driver to set it succeeds, but
      * the value is stored in a separate ref.
      */
-    private @Nullable RestResponse refs(RestRequest request, String tenantId, String name)
-            throws Refusal, ProtocolException, StoreException {
-        return switch (request.method()) {
-            case "GET" -> {
-                DocumentKey key = document(request, tenantId, false);
-                if (name.isEmpty()) {
-                    String latest = store.ref(key, key.documentId());
-                    yield RestResponse.ok(latest == null ? JsonArray.EMPTY
-                            : JsonArray.of(ref("refs/heads/" + key.documentId(), latest)));
-                }
-                boolean levee = LeveeDialect.of(request);
-                String ref = name.startsWith("heads/") ? name.substring("heads/".length()) : name;
-                String target = store.ref(key, ref);
-                target = target == null ? store.ref(key, wished(name)) : target;
-                if (target == null || levee && ref.equals(key.documentId()) && empty(objects(key), target)) {
-                    throw new Refusal(404, "No ref " + name);
-                }
-                yield RestResponse.ok(ref(levee ? FULL + name : name, target));
-            }
-            case "POST", "PATCH" -> {
-                DocumentKey key = document(request, tenantId, true);
-                JsonObject body = request.json();
-                String full = request.method().equals("POST") ? body.string("ref") : name;
-                if (full.length() > MAX_REF) {
-                    throw new Refusal(400, "A ref of " + full.length() + " characters, the limit is " + MAX_REF);
-                }
-                String target = body.string("sha");
-                found(objects(key), target, GitCommit.class);
-                if (request.method().equals("POST") && LeveeDialect.of(request)
-                        && store.ref(key, wished(full)) != null) {
-                    throw new Refusal(409, "Reference already exists");
-                }
-                writes.make(new StoreWrite.SetRef(key, wished(full), target));
-                yield request.method().equals("POST")
-                        ? RestResponse.created(ref(full, target))
-                        : RestResponse.ok(ref(LeveeDialect.of(request) ? FULL + full : full, target));
-            }
-            default -> null;
-        };
+    private RestResponse createRef(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        JsonObject body = call.request().json();
+        String name = body.string("ref");
+        String target = target(key, name, body);
+        if (LeveeDialect.of(call.request()) && store.ref(key, wished(name)) != null) {
+            throw new Refusal(409, "Reference already exists");
+        }
+        writes.make(new StoreWrite.SetRef(key, wished(name), target));
+        return RestResponse.created(ref(name, target));
+    }
+
+    private RestResponse changeRef(RestCall call) throws Refusal, ProtocolException, StoreException {
+        DocumentKey key = document(call);
+        String name = call.parameter("ref");
+        String target = target(key, name, call.request().json());
+        writes.make(new StoreWrite.SetRef(key, wished(name), target));
+        return RestResponse.ok(ref(LeveeDialect.of(call.request()) ? FULL + name : name, target));
+    }
+
+    /* Returns the commit to which a request sets a ref, if both are valid. */
+    private String target(DocumentKey key, String name, JsonObject body) throws Refusal, ProtocolException {
+        if (name.length() > MAX_REF) {
+            throw new Refusal(400, "A ref of " + name.length() + " characters, the limit is " + MAX_REF);
+        }
+        String target = body.string("sha");
+        found(objects(key), target, GitCommit.class);
+        return target;
     }
 
     /*

@@ -1,11 +1,13 @@
 package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.TokenCheck;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.auth.TokenValidation;
+import dev.thalweg.server.http.internal.route.Match;
 import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,13 +23,43 @@ public final class RestAccess {
         this.tokens = tokens;
     }
 
+    /** Returns the claims of a token that has the permission of a route, or throws with status 401 or 403. */
+    TokenClaims check(RestRequest request, Match<?> match) throws Refusal {
+        return switch (match.permission()) {
+            case DOCUMENT_READER -> forDocument(request, match.parameter("tenant"), match.parameter("document"));
+            case DOCUMENT_CREATOR -> writing(forTenant(request, match.parameter("tenant")));
+            case OBJECT_READER -> forTenant(request, match.parameter("tenant"));
+            case OBJECT_WRITER -> {
+                TokenClaims claims = forTenant(request, match.parameter("tenant"));
+                yield claims.allows(Scopes.SUMMARY_WRITE) ? claims : writing(claims);
+            }
+            case LOCAL_FIRST_READER -> named(forAny(request));
+            case LOCAL_FIRST_WRITER -> writing(named(forAny(request)));
+            default -> throw new IllegalStateException("no token has the permission " + match.permission());
+        };
+    }
+
+    private static TokenClaims writing(TokenClaims claims) throws Refusal {
+        if (!claims.allows(Scopes.WRITE)) {
+            throw new Refusal(403, "Token missing required scope: " + Scopes.WRITE);
+        }
+        return claims;
+    }
+
+    private static TokenClaims named(TokenClaims claims) throws Refusal {
+        if (claims.documentId().isEmpty()) {
+            throw new Refusal(403, "Token names no document");
+        }
+        return claims;
+    }
+
     /** Returns the claims of a valid token for any document. */
     TokenClaims forAny(RestRequest request) throws Refusal {
         return granted(tokens.forAny(requiredToken(request)));
     }
 
     /** Returns the claims of a valid token for a tenant. */
-    TokenClaims forTenant(RestRequest request, String tenantId) throws Refusal {
+    private TokenClaims forTenant(RestRequest request, String tenantId) throws Refusal {
         Access access = tokens.forTenant(requiredToken(request), tenantId);
         if (LeveeDialect.of(request) && access instanceof Access.Denied denied && denied.code() == 403
                 && tokens.validate(token(request), tenantId,
@@ -39,7 +71,7 @@ public final class RestAccess {
     }
 
     /** Returns the claims of a valid token for a document. */
-    TokenClaims forDocument(RestRequest request, String tenantId, String documentId) throws Refusal {
+    private TokenClaims forDocument(RestRequest request, String tenantId, String documentId) throws Refusal {
         forTenant(request, tenantId);
         return granted(tokens.forDocument(requiredToken(request), tenantId, documentId));
     }

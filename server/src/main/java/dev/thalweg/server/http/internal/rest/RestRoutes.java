@@ -1,10 +1,15 @@
 package dev.thalweg.server.http.internal.rest;
 
+import static dev.thalweg.server.http.internal.route.Permission.DOCUMENT_CREATOR;
+import static dev.thalweg.server.http.internal.route.Permission.DOCUMENT_READER;
+
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -15,6 +20,9 @@ import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.WholeSummary;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +30,19 @@ import org.jspecify.annotations.Nullable;
  * Blocks.
  */
 public final class RestRoutes {
+    /** Responds to a permitted request. */
+    interface Handler<T> {
+        RestResponse answer(T routes, RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded;
+    }
 
+    private static final RouteTable<Handler<RestRoutes>> TABLE = new RouteTable<Handler<RestRoutes>>(DOCUMENT_READER,
+            DOCUMENT_CREATOR)
+            .add("POST", "/documents/{tenant}", DOCUMENT_CREATOR, RestRoutes::create)
+            .add("GET", "/documents/{tenant}/{document}", DOCUMENT_READER, RestRoutes::document)
+            .add("GET", "/documents/{tenant}/session/{document}", DOCUMENT_READER, RestRoutes::session)
+            .add("GET", "/deltas/{tenant}/{document}", DOCUMENT_READER, RestRoutes::deltas);
+    private static final Set<String> FIRST_SEGMENTS = routes().stream().map(route -> route.path().split("/", -1)[1])
+            .collect(Collectors.toUnmodifiableSet());
     /* The delay after which clients try again while the store is not available. */
     private static final int RETRY_SECONDS = 5;
 
@@ -36,7 +56,17 @@ public final class RestRoutes {
         Writes writes = new Writes(committer);
         this.documents = documents;
         this.access = access;
-        this.git = new GitRoutes(store, writes, documents, access);
+        this.git = new GitRoutes(store, writes, documents);
+    }
+
+    /** Returns the routes, including those of Git objects. */
+    public static List<Route> routes() {
+        return Stream.concat(TABLE.routes().stream(), GitRoutes.TABLE.routes().stream()).toList();
+    }
+
+    /** Returns whether a path begins like those of the routes, so that a request with a body needs a token. */
+    public static boolean covers(List<String> path) {
+        return !path.isEmpty() && FIRST_SEGMENTS.contains(path.get(0));
     }
 
     /**
@@ -52,17 +82,8 @@ public final class RestRoutes {
             throw new Refusal(507, full);
         }
         try {
-            return switch (path.isEmpty() ? "" : path.get(0)) {
-                case "documents" -> documents(request, path);
-                case "deltas" -> path.size() == 3 && request.method().equals("GET")
-                        ? deltas(request, new DocumentKey(path.get(1), path.get(2)))
-                        : null;
-                case "repos" ->
-                        path.size() >= 3
-                                ? git.answer(request, path.get(1), path.subList(2, path.size()), reserved)
-                                : null;
-                default -> null;
-            };
+            RestResponse response = answer(TABLE, this, request, reserved);
+            return response != null ? response : answer(GitRoutes.TABLE, git, request, reserved);
         } catch (ProtocolException e) {
             throw new Refusal(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {
@@ -76,28 +97,26 @@ public final class RestRoutes {
         }
     }
 
-    private @Nullable RestResponse documents(RestRequest request, List<String> path)
-            throws Refusal, ProtocolException, StoreException {
-        if (path.size() == 2 && request.method().equals("POST")) {
-            return create(request, path.get(1));
-        }
-        if (path.size() == 3 && request.method().equals("GET")) {
-            return document(request, new DocumentKey(path.get(1), path.get(2)));
-        }
-        if (path.size() == 4 && path.get(2).equals("session") && request.method().equals("GET")) {
-            access.forDocument(request, path.get(1), path.get(3));
-            documents.existing(new DocumentKey(path.get(1), path.get(3)));
-            return RestResponse.ok(ServiceAddresses.of(request, path.get(3)));
-        }
-        return null;
+    private <T> @Nullable RestResponse answer(RouteTable<Handler<T>> table, T routes, RestRequest request,
+            long reserved) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
+        Match<Handler<T>> match = table.find(request.method(), request.path());
+        return match == null ? null
+                : match.handler().answer(routes, new RestCall(request, match, access.check(request, match), reserved));
     }
 
-    private RestResponse create(RestRequest request, String tenantId)
-            throws Refusal, ProtocolException, StoreException {
-        TokenClaims claims = access.forTenant(request, tenantId);
-        if (!claims.allows(Scopes.WRITE)) {
-            throw new Refusal(403, "Token missing required scope: " + Scopes.WRITE);
-        }
+    private static DocumentKey key(RestCall call) {
+        return new DocumentKey(call.parameter("tenant"), call.parameter("document"));
+    }
+
+    private RestResponse session(RestCall call) throws Refusal, ProtocolException, StoreException {
+        documents.existing(key(call));
+        return RestResponse.ok(ServiceAddresses.of(call.request(), call.parameter("document")));
+    }
+
+    private RestResponse create(RestCall call) throws Refusal, ProtocolException, StoreException {
+        RestRequest request = call.request();
+        TokenClaims claims = call.claims();
+        String tenantId = call.parameter("tenant");
         documents.requireQuota(tenantId);
         JsonObject body = request.json();
         String wished = body.optionalString("id");
@@ -135,17 +154,16 @@ public final class RestRoutes {
         return (session ? result.put("session", ServiceAddresses.of(request, id)) : result).build();
     }
 
-    private RestResponse document(RestRequest request, DocumentKey key) throws Refusal, StoreException {
-        access.forDocument(request, key.tenantId(), key.documentId());
+    private RestResponse document(RestCall call) throws Refusal, StoreException {
+        DocumentKey key = key(call);
         DocumentStore.Header header = documents.existing(key);
         return RestResponse.ok(JsonObject.builder().put("documentId", key.documentId()).put("id", key.documentId())
                 .put("tenantId", key.tenantId()).put("createTime", header.created()).put("existing", true)
                 .put("sequenceNumber", header.headSequenceNumber()).build());
     }
 
-    private RestResponse deltas(RestRequest request, DocumentKey key)
-            throws Refusal, ProtocolException, StoreException {
-        access.forDocument(request, key.tenantId(), key.documentId());
+    private RestResponse deltas(RestCall call) throws Refusal, ProtocolException, StoreException {
+        RestRequest request = call.request();
         boolean levee = LeveeDialect.ofDriver(request);
         int from = request.number("from", -1);
         int to = request.number("to", Integer.MAX_VALUE);
@@ -154,7 +172,7 @@ public final class RestRoutes {
             from--;
             to++;
         }
-        List<LoggedMessage> messages = documents.history(key, from, to);
+        List<LoggedMessage> messages = documents.history(key(call), from, to);
         String json = "[" + String.join(",", messages.stream().map(LoggedMessage::json).toList()) + "]";
         return RestResponse.ok(levee ? "{\"value\":" + json + "}" : json);
     }

@@ -1,16 +1,20 @@
 package dev.thalweg.server.http.internal.rest;
 
+import static dev.thalweg.server.http.internal.route.Permission.LOCAL_FIRST_READER;
+import static dev.thalweg.server.http.internal.route.Permission.LOCAL_FIRST_WRITER;
+
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.http.internal.route.Match;
+import dev.thalweg.server.http.internal.route.Route;
+import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
@@ -18,7 +22,19 @@ import java.util.concurrent.Executor;
  * thread.
  */
 public final class SyncRoutes {
-    private static final Set<String> NAMES = Set.of("state", "pull", "push");
+    /** A request whose token has the permission of its route. */
+    private record Call(RestRequest request, DocumentKey key, Exchange exchange, Executor workers) {}
+
+    private interface Handler {
+        void answer(SyncRoutes routes, Call call) throws ProtocolException;
+    }
+
+    private static final RouteTable<Handler> TABLE = new RouteTable<Handler>(LOCAL_FIRST_READER, LOCAL_FIRST_WRITER)
+            .add("GET", "/api/state", LOCAL_FIRST_READER, (routes, call) -> routes.ask(call, "state", JsonObject.EMPTY))
+            .add("POST", "/api/pull", LOCAL_FIRST_READER,
+                    (routes, call) -> routes.ask(call, "pull", call.request.json()))
+            .add("POST", "/api/push", LOCAL_FIRST_WRITER,
+                    (routes, call) -> routes.ask(call, "push", call.request.json()));
     private static final int RETRY_MILLIS = 5000;
 
     private final SyncHost host;
@@ -32,9 +48,14 @@ public final class SyncRoutes {
         this.answerMillis = answerMillis;
     }
 
+    /** Returns the routes. */
+    public static List<Route> routes() {
+        return TABLE.routes();
+    }
+
     /** Returns whether there is a route at a path. */
     public static boolean has(List<String> path) {
-        return path.size() == 2 && path.get(0).equals("api") && NAMES.contains(path.get(1));
+        return TABLE.has(path);
     }
 
     /**
@@ -43,20 +64,13 @@ public final class SyncRoutes {
      * @param workers threads that encode responses
      * @return whether there is such a route
      */
-    public boolean answer(RestRequest request, Exchange exchange, Executor workers) throws ProtocolException {
-        if (!has(request.path())) {
+    public boolean answer(RestRequest request, Exchange exchange, Executor workers) {
+        Match<Handler> match = TABLE.find(request.method(), request.path());
+        if (match == null) {
             return false;
         }
-        String route = request.method() + " " + request.path().get(1);
         try {
-            switch (route) {
-                case "GET state" -> ask(exchange, workers, key(request, false), "state", JsonObject.EMPTY);
-                case "POST pull" -> ask(exchange, workers, key(request, false), "pull", request.json());
-                case "POST push" -> ask(exchange, workers, key(request, true), "push", request.json());
-                default -> {
-                    return false;
-                }
-            }
+            match.handler().answer(this, new Call(request, key(access.check(request, match)), exchange, workers));
         } catch (Refusal e) {
             exchange.respond(error(Failure.permanent(e.status(), String.valueOf(e.getMessage()))));
         } catch (ProtocolException e) {
@@ -65,14 +79,7 @@ public final class SyncRoutes {
         return true;
     }
 
-    private DocumentKey key(RestRequest request, boolean writes) throws Refusal {
-        TokenClaims claims = access.forAny(request);
-        if (claims.documentId().isEmpty()) {
-            throw new Refusal(403, "Token names no document");
-        }
-        if (writes && !claims.allows(Scopes.WRITE)) {
-            throw new Refusal(403, "Token missing required scope: " + Scopes.WRITE);
-        }
+    private static DocumentKey key(TokenClaims claims) throws Refusal {
         DocumentKey key = new DocumentKey(claims.tenantId(), claims.documentId());
         try {
             SyncService.stream(key);
@@ -82,10 +89,11 @@ public final class SyncRoutes {
         return key;
     }
 
-    private void ask(Exchange exchange, Executor workers, DocumentKey key, String name, JsonObject body) {
+    private void ask(Call call, String name, JsonObject body) {
+        Exchange exchange = call.exchange;
         exchange.hold(exchange.connection().loop().after(answerMillis, () -> exchange.respond(error(new Failure(503,
                 "The document did not respond within " + answerMillis + " ms", true, RETRY_MILLIS))))::cancel);
-        host.request(key, name, body, workers, new Outcome<>() {
+        host.request(call.key, name, body, call.workers, new Outcome<>() {
             @Override
             public void succeeded(JsonObject answer) {
                 exchange.respond(RestResponse.ok(answer));

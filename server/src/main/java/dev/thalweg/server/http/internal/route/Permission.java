@@ -1,0 +1,45 @@
+package dev.thalweg.server.http.internal.route;
+
+/**
+ * Who can use a route. Names in braces are parameters of its path. Administrators of the service, and scripts with the
+ * administrator key, count as owners of all tenants.
+ */
+public enum Permission {
+    /** Everyone, without a token or session. */
+    ANYONE,
+
+    /** A document token for {@code {document}} of {@code {tenant}}. */
+    DOCUMENT_READER,
+    /** A document token of {@code {tenant}} with the scope {@code doc:write}. */
+    DOCUMENT_CREATOR,
+    /** A document token of {@code {tenant}}. The route reads objects of the token's document. */
+    OBJECT_READER,
+    /** The same with the scope {@code doc:write} or {@code summary:write}. */
+    OBJECT_WRITER,
+    /** A document token that names a document. The route reads that document. */
+    LOCAL_FIRST_READER,
+    /** The same with the scope {@code doc:write}. */
+    LOCAL_FIRST_WRITER,
+
+    /** A user who has logged in; not the administrator key. */
+    USER,
+    /** A user who is a member of {@code {tenant}}, in any role. Being an administrator is not enough. */
+    TENANT_USER,
+    /** Any role in {@code {tenant}}. */
+    TENANT_VIEWER,
+    /** An admin or owner of {@code {tenant}}. */
+    TENANT_ADMIN,
+    /** An owner of {@code {tenant}}. */
+    TENANT_OWNER,
+    /**
+     * An owner of {@code {tenant}}, or an admin if the {@code role} in the body, and that of {@code {user}} if the path
+     * has one, are below admin.
+     */
+    ROLE_MANAGER,
+    /** An owner of {@code {tenant}}, an admin if the role of {@code {user}} is below admin, or that user. */
+    ROLE_MANAGER_OR_SELF,
+    /** An admin or owner of at least one tenant. The route shows only these tenants. */
+    ADMIN_OF_ANY_TENANT,
+    /** An administrator of the service, or a script with the administrator key. */
+    ADMINISTRATOR
+}
