@@ -39,6 +39,8 @@ record Figures(
                 median(runs, Figures::p50), median(runs, Figures::p90), median(runs, Figures::p99),
                 median(runs, Figures::max), median(runs, Figures::serverCpu), median(runs, Figures::serverCores),
                 median(runs, Figures::generatorCores),
-                runs.stream().flatMap(run -> run.faults().stream()).distinct().toList());
+                runs.stream().flatMap(run -> run.faults().stream())
+                        // Each round has another port.
+                        .map(fault -> fault.replaceAll("http://127\\.0\\.0\\.1:\\d+", "")).distinct().toList());
     }
 }
