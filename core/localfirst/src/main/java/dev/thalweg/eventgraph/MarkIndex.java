@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,24 +19,27 @@ import org.jspecify.annotations.Nullable;
 final class MarkIndex {
     /*
      * The boundaries are in a sorted list with binary search; comparing two asks the history which unit comes first.
-     * Inserting moves the references after it, which is cheaper than a tree for the thousands of boundaries that a long
-     * text has.
+     * New boundaries are usually close to each other, so a gap buffer is cheaper than a tree.
      */
     private final TextHistory history;
-    private final List<Boundary> boundaries = new ArrayList<>();
+    private final GapList<Boundary> boundaries = new GapList<>();
     private final List<Boundary> changed = new ArrayList<>();
     /* For marks made by undo: the original mark that each restores. */
     private final NavigableMap<Integer, Integer> restored = new TreeMap<>();
+    /* Marks before this event cannot be reverted any more. */
+    private int forgotten;
 
     /** A boundary, with the marks in effect from there to the next one. */
     static final class Boundary {
         final TextCursor place;
-        /* -1 for the start of the text, MAX_VALUE for its end. */
-        private final int unit;
+        /** -1 for the start of the text, MAX_VALUE for its end. */
+        final int unit;
         /** The event of the latest mark, by name. */
         final Map<String, Integer> latest;
         /* The marks in effect before the pending changes; null if nothing changed. */
         private @Nullable Map<String, Integer> before;
+        /* For undo: pairs of a mark and the one that it replaced here, or -1. Boundaries share these arrays. */
+        private int[] replaced = {};
 
         Boundary(TextCursor place, int unit, Map<String, Integer> latest) {
             this.place = place;
@@ -46,7 +50,7 @@ final class MarkIndex {
 
     MarkIndex(TextHistory history) {
         this.history = history;
-        boundaries.add(new Boundary(new TextCursor(null, Affinity.BEFORE), -1, new TreeMap<>()));
+        boundaries.add(0, new Boundary(new TextCursor(null, Affinity.BEFORE), -1, new TreeMap<>()));
     }
 
     int size() {
@@ -92,6 +96,11 @@ final class MarkIndex {
         return low;
     }
 
+    /** Returns whether a position, as in {@link #find}, is after the section that begins at a boundary. */
+    boolean isAfter(int at, int unit, Affinity affinity) {
+        return at + 1 < boundaries.size() && isAtMost(boundaries.get(at + 1), unit, affinity);
+    }
+
     private int findOrAdd(TextCursor place) {
         int unit = unit(place);
         int found = find(unit, place.affinity());
@@ -100,6 +109,7 @@ final class MarkIndex {
             return found;
         }
         Boundary fresh = new Boundary(place, unit, new TreeMap<>(boundary.latest));
+        fresh.replaced = boundary.replaced;
         Map<String, Integer> before = boundary.before;
         if (before != null) {
             fresh.before = new TreeMap<>(before);
@@ -116,12 +126,15 @@ final class MarkIndex {
      */
     record Replaced(TextCursor start, TextCursor end, int event) {}
 
+    /** A part of the text. */
+    record Range(TextCursor start, TextCursor end) {}
+
     /**
      * Adds a mark, which takes effect where no later mark of its name exists.
      *
-     * @param replaced receives the marks that it replaces, or null
+     * @param revertible whether to record the marks that it replaces
      */
-    void add(int event, TextMark mark, @Nullable List<Replaced> replaced) {
+    void add(int event, TextMark mark, boolean revertible) {
         int from = findOrAdd(mark.start());
         int to = findOrAdd(mark.end());
         // If the end is before the start, nothing is marked and the extra boundary is harmless.
@@ -135,11 +148,24 @@ final class MarkIndex {
                     changed.add(boundary);
                 }
                 boundary.latest.put(mark.name(), event);
-                if (replaced != null) {
-                    replaced.add(new Replaced(boundary.place, boundaries.get(i + 1).place, other == null ? -1 : other));
+                if (revertible) {
+                    boundary.replaced = with(boundary.replaced, event, other == null ? -1 : other);
                 }
             }
         }
+    }
+
+    /* Returns the pairs of the marks that can still be reverted, and a new one. They are ordered by event. */
+    private int[] with(int[] pairs, int event, int other) {
+        int first = 0;
+        while (first < pairs.length && pairs[first] < forgotten) {
+            first += 2;
+        }
+        int[] more = new int[pairs.length - first + 2];
+        System.arraycopy(pairs, first, more, 0, pairs.length - first);
+        more[more.length - 2] = event;
+        more[more.length - 1] = other;
+        return more;
     }
 
     /** Records that a mark restores another one. */
@@ -162,59 +188,68 @@ final class MarkIndex {
     /** Discards what is recorded about marks before an event. */
     void forgetRestored(int event) {
         IntKeys.remove(restored, 0, event);
+        forgotten = Math.max(forgotten, event);
     }
 
-    /** Returns the sections within which a mark, or one that restores it, is in effect. */
-    List<Replaced> where(int event, String name, Replaced within) {
-        List<Replaced> found = new ArrayList<>();
-        int from = findOrAdd(within.start());
-        int to = findOrAdd(within.end());
-        for (int i = from; i < to; i++) {
-            Integer latest = boundaries.get(i).latest.get(name);
-            if (isSame(latest, event)) {
-                TextCursor end = boundaries.get(i + 1).place;
-                Replaced last = found.isEmpty() ? null : found.get(found.size() - 1);
-                if (last != null && last.end().equals(boundaries.get(i).place)) {
-                    found.set(found.size() - 1, new Replaced(last.start(), end, within.event()));
-                } else {
-                    found.add(new Replaced(boundaries.get(i).place, end, within.event()));
-                }
+    /**
+     * Returns the sections in which a mark has replaced others and is still in effect, itself or through one that
+     * restores it.
+     *
+     * @param ranges include all of these sections; they may overlap
+     */
+    List<Replaced> where(int event, String name, List<Range> ranges) {
+        IntList sections = new IntList();
+        for (Range range : ranges) {
+            int from = findOrAdd(range.start());
+            for (int to = findOrAdd(range.end()); from < to; from++) {
+                sections.add(from);
             }
+        }
+        sections.sort();
+        List<Replaced> found = new ArrayList<>();
+        for (int i = 0; i < sections.size(); i++) {
+            int at = sections.get(i);
+            Boundary boundary = boundaries.get(at);
+            int pair = boundary.replaced.length - 2;
+            while (pair >= 0 && boundary.replaced[pair] > event) {
+                pair -= 2;
+            }
+            if (pair < 0 || boundary.replaced[pair] != event || i > 0 && sections.get(i - 1) == at
+                    || !isSame(boundary.latest.get(name), event)) {
+                continue;
+            }
+            int before = boundary.replaced[pair + 1];
+            Replaced last = found.isEmpty() ? null : found.get(found.size() - 1);
+            TextCursor start = boundary.place;
+            if (last != null && last.end().equals(start) && last.event() == before) {
+                start = found.remove(found.size() - 1).start();
+            }
+            found.add(new Replaced(start, boundaries.get(at + 1).place, before));
         }
         return found;
     }
 
     /**
-     * Treats copies of units as if a mark had replaced the same there as at the original units.
+     * Treats copies of units as if marks had replaced the same there as at the original units.
      *
-     * @param ranges what the mark replaced, without overlap
-     * @param boundary the boundary before the original units
+     * @param originals the boundary before the original units
+     * @param natural the boundary before the copies, which are all in its section
+     * @param ranges by mark that can be reverted: the ranges for {@link #where}, to which the copies are added
      */
-    void copy(List<Replaced> ranges, Boundary boundary, TextCursor start, TextCursor end) {
-        Replaced wanted = find(ranges, boundary);
-        Replaced natural = find(ranges, boundaries.get(findOrAdd(start)));
-        if (wanted == null ? natural == null : natural != null && wanted.event() == natural.event()) {
+    void copy(Boundary originals, Boundary natural, Range copies, Map<Integer, List<Range>> ranges) {
+        int[] pairs = originals.replaced;
+        if (Arrays.equals(pairs, natural.replaced)) {
             return;
         }
-        findOrAdd(end);
-        if (natural != null) {
-            ranges.remove(natural);
-            ranges.add(new Replaced(natural.start(), start, natural.event()));
-            ranges.add(new Replaced(end, natural.end(), natural.event()));
-        }
-        if (wanted != null) {
-            ranges.add(new Replaced(start, end, wanted.event()));
-        }
-    }
-
-    private @Nullable Replaced find(List<Replaced> ranges, Boundary boundary) {
-        int at = find(boundary.unit, boundary.place.affinity());
-        for (Replaced range : ranges) {
-            if (findOrAdd(range.start()) <= at && at < findOrAdd(range.end())) {
-                return range;
+        // The end first, so that the section after the copies keeps its pairs.
+        findOrAdd(copies.end());
+        boundaries.get(findOrAdd(copies.start())).replaced = pairs;
+        for (int i = 0; i < pairs.length; i += 2) {
+            List<Range> ofMark = ranges.get(pairs[i]);
+            if (ofMark != null) {
+                ofMark.add(copies);
             }
         }
-        return null;
     }
 
     /** Returns the value of a mark, or JSON null for none. */

@@ -34,9 +34,13 @@ public final class RichText extends AbstractEventDocument<RichChange> {
     private final TextDocument document;
     private final MarkIndex index;
     private int processed;
-    /* For this replica's own marks, by event: the marks that they replaced. Recorded only for undo. */
-    private final NavigableMap<Integer, List<MarkIndex.Replaced>> replaced = new TreeMap<>();
-    private boolean recordReplaced;
+    /* For this replica's own marks, by event: where they may have replaced others. Recorded only for undo. */
+    private final NavigableMap<Integer, List<MarkIndex.Range>> replaced = new TreeMap<>();
+    /* The copies that undo has inserted, or null if there is no undo. */
+    private @Nullable Copies restored;
+    /* The end of the last insertion and the number of events after it. Typing on from there needs no corrections. */
+    private int typedTo;
+    private int typedEvents = -1;
 
     /** Creates a formatted view of a text. */
     public RichText(TextHistory history) {
@@ -85,7 +89,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
         for (int run = log.find(processed); run < log.runs(); run++) {
             if (log.kind(run) == OperationLog.MARK) {
                 for (int event = Math.max(processed, log.lv(run)); event < log.lv(run) + log.length(run); event++) {
-                    index.add(event, document.mark(event), replaced.get(event));
+                    index.add(event, document.mark(event), replaced.containsKey(event));
                 }
             }
         }
@@ -108,7 +112,9 @@ public final class RichText extends AbstractEventDocument<RichChange> {
         Map<String, Correction> corrections = new TreeMap<>();
         if (!text.isEmpty()) {
             document.requireBoundary(position);
-            findCorrections(position, corrections);
+            if (position != typedTo || processed != typedEvents) {
+                findCorrections(position, corrections);
+            }
         }
         int event = document.graph().size();
         document.insert(position, text);
@@ -117,6 +123,10 @@ public final class RichText extends AbstractEventDocument<RichChange> {
             add(new TextMark(new TextCursor(document.graph().id(event), Affinity.AFTER), correction.end(),
                     each.getKey(),
                     correction.value()));
+        }
+        if (!text.isEmpty()) {
+            typedTo = position + text.length();
+            typedEvents = document.graph().size();
         }
         TextChange.Builder change = new TextChange.Builder();
         change.retain(position);
@@ -134,7 +144,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
         MarkIndex.Boundary natural = index.boundary(at);
         for (int i = at + 1; i <= last; i++) {
             MarkIndex.Boundary boundary = index.boundary(i);
-            if (boundary.place.affinity() != Affinity.BEFORE) {
+            if (boundary.place.affinity() != Affinity.BEFORE || isRestored(boundary.unit)) {
                 continue;
             }
             Map<String, Integer> before = index.boundary(i - 1).latest;
@@ -155,6 +165,12 @@ public final class RichText extends AbstractEventDocument<RichChange> {
                 corrections.remove(name);
             }
         }
+    }
+
+    /* Whether a copy stands for a deleted unit. The edges of marks are then at the copy. */
+    private boolean isRestored(int unit) {
+        int copy = restored == null ? unit : restored.latest(unit);
+        return copy != unit && history.units().isVisible(copy);
     }
 
     /**
@@ -211,8 +227,9 @@ public final class RichText extends AbstractEventDocument<RichChange> {
     }
 
     private void add(TextMark mark) {
-        if (recordReplaced) {
-            replaced.put(document.graph().size(), new ArrayList<>(1));
+        if (restored != null) {
+            replaced.put(document.graph().size(),
+                    new ArrayList<>(List.of(new MarkIndex.Range(mark.start(), mark.end()))));
         }
         document.mark(mark);
         catchUp();
@@ -225,8 +242,8 @@ public final class RichText extends AbstractEventDocument<RichChange> {
     }
 
     /** Starts to record replaced marks, for undo. */
-    void recordReplaced() {
-        recordReplaced = true;
+    void recordReplaced(Copies copies) {
+        restored = copies;
     }
 
     /** Discards the marks that were replaced by events before this one. */
@@ -243,59 +260,73 @@ public final class RichText extends AbstractEventDocument<RichChange> {
     /** Restores the properties that one of this replica's marks replaced, except where they have changed since. */
     void revert(int event) {
         catchUp();
-        List<MarkIndex.Replaced> ranges = replaced.remove(event);
+        List<MarkIndex.Range> ranges = replaced.remove(event);
         if (ranges == null) {
             return;
         }
         String name = document.mark(event).name();
-        for (MarkIndex.Replaced range : ranges) {
-            for (MarkIndex.Replaced part : index.where(event, name, range)) {
-                int before = part.event();
-                if (before >= 0) {
-                    index.restore(document.graph().size(), before);
-                }
-                add(new TextMark(part.start(), part.end(), name, before < 0 ? JsonNull.NULL : index.value(before)));
+        for (MarkIndex.Replaced part : index.where(event, name, ranges)) {
+            int before = part.event();
+            if (before >= 0) {
+                index.restore(document.graph().size(), before);
             }
+            add(new TextMark(part.start(), part.end(), name, before < 0 ? JsonNull.NULL : index.value(before)));
         }
     }
 
     /**
      * Gives copies of units the properties of the originals, both now and when a mark of this replica is reverted
-     * later.
+     * later. The same holds for the position after each unit, so that marks expand as before.
+     *
+     * @param units the originals, in the order of the text
      */
     void copyMarks(IntList units, IntList copies) {
         if (isPlain()) {
             return;
         }
         catchUp();
-        int i = 0;
-        while (i < copies.size()) {
-            MarkIndex.Boundary wanted = index.boundary(index.find(units.get(i), Affinity.AFTER));
-            MarkIndex.Boundary natural = index.boundary(index.find(copies.get(i), Affinity.AFTER));
-            int end = i + 1;
-            while (end < copies.size() && copies.get(end) == copies.get(end - 1) + 1
-                    && index.boundary(index.find(units.get(end), Affinity.AFTER)) == wanted
-                    && index.boundary(index.find(copies.get(end), Affinity.AFTER)) == natural) {
+        // Step 2 * i is unit i, and the next step is the position after it.
+        int step = 0;
+        while (step < 2 * copies.size()) {
+            int wanted = index.find(units.get(step / 2), affinity(step));
+            int natural = index.find(copies.get(step / 2), affinity(step));
+            int end = step + 1;
+            while (end < 2 * copies.size() && !index.isAfter(wanted, units.get(end / 2), affinity(end))
+                    && (end % 2 == 1 || history.units().after(copies.get(end / 2 - 1)) == copies.get(end / 2))) {
                 end++;
             }
-            TextCursor from = new TextCursor(document.graph().id(copies.get(i)), Affinity.AFTER);
-            TextCursor to = new TextCursor(document.graph().id(copies.get(end - 1)), Affinity.BEFORE);
-            replaced.values().forEach(ranges -> index.copy(ranges, wanted, from, to));
-            TreeSet<String> names = new TreeSet<>(wanted.latest.keySet());
-            names.addAll(natural.latest.keySet());
-            for (String name : names) {
-                Integer mark = wanted.latest.get(name);
-                Integer other = natural.latest.get(name);
-                JsonValue value = index.value(mark);
-                if (!value.equals(index.value(other))
-                        || !index.isSame(mark, other) && (canRevert(mark) || canRevert(other))) {
-                    if (mark != null) {
-                        index.restore(document.graph().size(), mark);
-                    }
-                    add(new TextMark(from, to, name, value));
+            int last = copies.get((end - 1) / 2);
+            copyMarks(index.boundary(wanted), index.boundary(natural),
+                    new MarkIndex.Range(cursor(copies.get(step / 2), affinity(step)),
+                            cursor(end % 2 == 1 ? last : history.units().after(last), affinity(end))));
+            step = end;
+        }
+    }
+
+    /* The side of its unit at which a step of copyMarks begins. */
+    private static Affinity affinity(int step) {
+        return step % 2 == 0 ? Affinity.AFTER : Affinity.BEFORE;
+    }
+
+    private TextCursor cursor(int unit, Affinity affinity) {
+        return new TextCursor(unit < 0 ? null : document.graph().id(unit), affinity);
+    }
+
+    private void copyMarks(MarkIndex.Boundary wanted, MarkIndex.Boundary natural, MarkIndex.Range copies) {
+        index.copy(wanted, natural, copies, replaced);
+        TreeSet<String> names = new TreeSet<>(wanted.latest.keySet());
+        names.addAll(natural.latest.keySet());
+        for (String name : names) {
+            Integer mark = wanted.latest.get(name);
+            Integer other = natural.latest.get(name);
+            JsonValue value = index.value(mark);
+            if (!value.equals(index.value(other))
+                    || !index.isSame(mark, other) && (canRevert(mark) || canRevert(other))) {
+                if (mark != null) {
+                    index.restore(document.graph().size(), mark);
                 }
+                add(new TextMark(copies.start(), copies.end(), name, value));
             }
-            i = end;
         }
     }
 
@@ -388,25 +419,23 @@ public final class RichText extends AbstractEventDocument<RichChange> {
             return contents;
         }
         int at = index.find(history.units().unitAt(from), Affinity.AFTER);
-        int position = from;
-        while (position < to) {
+        // The start and the properties of the text that is not in the list yet.
+        int start = from;
+        JsonObject attributes = index.attributes(index.boundary(at));
+        for (int position = from; position < to; at++) {
             int end = Math.min(to, index.end(at));
             if (end > position) {
-                addInsert(document.text(position, end), index.attributes(index.boundary(at)), contents);
+                JsonObject next = index.attributes(index.boundary(at));
+                if (!next.equals(attributes)) {
+                    contents.add(new RichChange.Edit.Insert(document.text(start, position), attributes));
+                    start = position;
+                    attributes = next;
+                }
                 position = end;
             }
-            at++;
         }
+        contents.add(new RichChange.Edit.Insert(document.text(start, to), attributes));
         return contents;
-    }
-
-    private static void addInsert(String text, JsonObject attributes, List<RichChange.Edit> into) {
-        if (!into.isEmpty() && into.get(into.size() - 1) instanceof RichChange.Edit.Insert last
-                && last.attributes().equals(attributes)) {
-            into.set(into.size() - 1, new RichChange.Edit.Insert(last.text() + text, attributes));
-        } else {
-            into.add(new RichChange.Edit.Insert(text, attributes));
-        }
     }
 
     /* Combines a change of the text with the changes of properties since the last call. */

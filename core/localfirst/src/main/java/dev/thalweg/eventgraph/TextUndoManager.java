@@ -26,7 +26,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
      */
     public TextUndoManager(RichText text) {
         this(text.history(), text, DEFAULT_STEPS);
-        text.recordReplaced();
+        text.recordReplaced(copies);
     }
 
     /**

@@ -318,6 +318,15 @@ final class UnitHistory {
         return spans.widthBefore(SpanTree.EFFECT);
     }
 
+    /** Returns the unit that follows another one, or -1 at the end. Either may be deleted. */
+    int after(int unit) {
+        spans.toId(unit);
+        if (spans.offset + 1 < spans.length()) {
+            return unit + 1;
+        }
+        return spans.next() && spans.id() < SpanTree.PLACEHOLDER ? spans.id() : -1;
+    }
+
     /** Returns whether a unit precedes another; either may be deleted. */
     boolean isBefore(int unit, int other) {
         return spans.isBefore(unit, other);
