@@ -72,7 +72,7 @@ public final class SyncClient<C> {
     /* The number of events that the hub had at the last pull, or -1 if it does not say. */
     private int position = -1;
     /* The entries of hubVersion that have changed since. */
-    private final Map<String, Integer> recent = new HashMap<>();
+    private Map<String, Integer> recent = new HashMap<>();
     /* The number of calls of reconnected. */
     private int connection;
     /* Whether this agent's events and the last ones of the others were compared with a hub without digests. */
@@ -435,6 +435,8 @@ public final class SyncClient<C> {
         private void caughtUp(JsonObject reply, Map<String, Integer> covered) {
             position = position(reply);
             recent.entrySet().removeIf(entry -> entry.getValue() <= covered.getOrDefault(entry.getKey(), 0));
+            // A map that was large once stays slow to iterate.
+            recent = new HashMap<>(recent);
             progress.run();
             push();
         }
