@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * obsolete, the other entries are copied to a new file, which replaces the old one after an fsync. So the file
  * `journal.<n>` with the greatest n is the journal; others are left over from a crash.
  *
+ * A deleted stream must not stay readable, so a deletion is followed by such a copy, too. If a crash or a full disk
+ * prevents it, the next opening makes up for it.
+ *
  * After a failed write, the content of the disk is unknown, and a repeated fsync does not help: it may succeed without
  * having written anything. So the journal rejects all further calls and must be opened again, which reads the actual
  * content.
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Damaged parts are copied to a file `aside.<n>.<place>` and reported before anything is truncated.
  */
 public final class FileJournal implements BlockingJournal {
+    private static final System.Logger LOG = System.getLogger(FileJournal.class.getName());
     private static final long COMPACT_FROM = 8L << 20;
     private static final String NAME = "journal.";
     private static final int READERS = 16;
@@ -49,6 +53,8 @@ public final class FileJournal implements BlockingJournal {
     private long end;
     /* The number of bytes in the file that are not obsolete. */
     private long live;
+    /* Whether the file has entries of a deleted stream. */
+    private boolean hasDeleted;
     private volatile @Nullable IOException broken;
 
     /** Receives reports about damaged data. */
@@ -75,6 +81,9 @@ public final class FileJournal implements BlockingJournal {
                 StandardOpenOption.WRITE);
         syncFolder();
         recover();
+        if (hasDeleted) {
+            erase();
+        }
     }
 
     /**
@@ -200,7 +209,10 @@ public final class FileJournal implements BlockingJournal {
                 live -= stream.drop(frame.version());
             }
             case SAVE -> snapshot(of(frame.stream()), frame.version(), place, size);
-            case DELETE -> forget(frame.stream());
+            case DELETE -> {
+                forget(frame.stream());
+                hasDeleted = true;
+            }
             case START -> {
                 forget(frame.stream());
                 StreamIndex stream = new StreamIndex(frame.version());
@@ -242,7 +254,9 @@ public final class FileJournal implements BlockingJournal {
                 channel.force(false);
             }
             end = file.place();
-            if (end >= compactFrom && live < end / 2) {
+            if (hasDeleted) {
+                erase();
+            } else if (end >= compactFrom && live < end / 2) {
                 compact();
             }
             return outcomes;
@@ -290,6 +304,7 @@ public final class FileJournal implements BlockingJournal {
                 if (known != null) {
                     file.append(new Frame(Kind.DELETE, name, 0, 0, 0).with(new byte[0]));
                     forget(name);
+                    hasDeleted = true;
                 }
             }
         }
@@ -298,6 +313,17 @@ public final class FileJournal implements BlockingJournal {
 
     private static Written refused(@Nullable StreamIndex stream, int version) {
         return Written.refused(stream == null ? StreamExtent.EMPTY : stream.extent(), version);
+    }
+
+    /* Removes the entries of deleted streams. The journal stays usable if there is no space for that. */
+    private void erase() throws IOException {
+        hasDeleted = false;
+        if (folder.toFile().getUsableSpace() > live) {
+            compact();
+        } else {
+            LOG.log(System.Logger.Level.WARNING, "Deleted data remains in {0} until it is opened with {1} bytes of free"
+                    + " disk space", file(), live);
+        }
     }
 
     /* Copies all entries that are not obsolete to a new file. Damaged entries are copied unchanged. */

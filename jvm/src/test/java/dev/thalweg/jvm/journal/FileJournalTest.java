@@ -12,8 +12,11 @@ import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.testkit.replication.JournalContract;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -64,6 +67,53 @@ class FileJournalTest {
             case JournalEntry.Intact intact -> intact.version() + ":" + Utf8.decode(intact.bytes());
             case JournalEntry.Damaged damaged -> damaged.version() + "!";
         };
+    }
+
+    private String allFiles() throws IOException {
+        StringBuilder bytes = new StringBuilder();
+        try (var files = Files.newDirectoryStream(folder, "journal.*")) {
+            for (Path file : files) {
+                bytes.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return bytes.toString();
+    }
+
+    @Test
+    void aDeletedStreamIsErasedWithItsTruncatedRecordsAndOldSnapshots() throws IOException {
+        try (FileJournal journal = open(folder)) {
+            journal.write(List.of(append("a", "secret 1", "secret 2"), append("b", "kept"),
+                    new JournalWrite.Save("a", 1, Utf8.encode("secret 3")), new JournalWrite.Truncate("a", 1),
+                    new JournalWrite.Save("a", 2, Utf8.encode("secret 4"))));
+            journal.write(List.of(new JournalWrite.Delete("a"), append("a", "new")));
+            assertThat(allFiles()).doesNotContain("secret");
+            assertThat(contents(journal)).isEqualTo("a 0..1 1:new\nb 0..1 1:kept\n");
+        }
+    }
+
+    @Test
+    void aStreamThatWasDeletedBeforeACrashIsErasedWhenTheJournalIsOpened() throws IOException {
+        try (FileJournal journal = open(folder)) {
+            journal.write(List.of(append("a", "secret"), append("b", "kept")));
+        }
+        int before = (int) Files.size(folder.resolve("journal.1"));
+        try (FileChannel file = FileChannel.open(folder.resolve("journal.1"), StandardOpenOption.WRITE)) {
+            Appender end = new Appender(file, file.size());
+            end.append(new Frame(Frame.Kind.DELETE, "a", 0, 0, 0).with(new byte[0]));
+            assertThat(end.finish()).isTrue();
+        }
+        byte[] whole = Files.readAllBytes(folder.resolve("journal.1"));
+        for (int cut = before; cut < whole.length; cut++) {
+            Path torn = Files.createDirectories(folder.resolve("cut" + cut));
+            Files.write(torn.resolve("journal.1"), Arrays.copyOf(whole, cut));
+            try (FileJournal journal = open(torn)) {
+                assertThat(contents(journal)).isEqualTo("a 0..1 1:secret\nb 0..1 1:kept\n");
+            }
+        }
+        try (FileJournal journal = open(folder)) {
+            assertThat(allFiles()).doesNotContain("secret");
+            assertThat(contents(journal)).isEqualTo("b 0..1 1:kept\n");
+        }
     }
 
     /** A journal that is closed and reopened between calls. */
@@ -132,7 +182,7 @@ class FileJournalTest {
             List<List<JournalWrite>> groups = List.of(List.of(append("a", "1", "2")),
                     List.of(append("b", "x"), new JournalWrite.Save("a", 1, Utf8.encode("snap"))),
                     List.of(new JournalWrite.Truncate("a", 1), append("ü😀", "", "long".repeat(5))),
-                    List.of(append("a", "3", "4", "5")), List.of(new JournalWrite.Delete("b"), append("b", "y")));
+                    List.of(append("a", "3", "4", "5")), List.of(append("b", "y")));
             states.add("");
             ends.add(0L);
             for (List<JournalWrite> group : groups) {
