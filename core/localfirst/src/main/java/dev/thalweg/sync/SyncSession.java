@@ -442,11 +442,13 @@ public final class SyncSession<C> {
      */
     public void dispose(Failure why) {
         if (state != State.CLOSED) {
-            end(why);
+            // A listener may dispose of a session that is failing. Pending callers still get the cause.
+            end(closed == null ? why : closed);
         }
     }
 
     private void close(Failure why) {
+        closed = why;
         notifyListener(() -> listener.failed(why));
         end(why);
     }
