@@ -24,6 +24,10 @@
       <artifactId>thalweg-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-jvm</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>

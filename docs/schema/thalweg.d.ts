@@ -489,6 +489,12 @@ export interface PullRequest {
   known_peers: VersionVector;
   /** The largest number of events. */
   limit?: number;
+  /** Whether the response must have a digest. */
+  compare?: boolean;
+  /** From an earlier response; known_peers then has only later events. */
+  position?: number;
+  /** With position: the digest of the events that both name. */
+  digest?: number;
   /** The kind of document; tables if absent. */
   kind?: DocumentKind;
 }
@@ -503,6 +509,12 @@ export interface PullResponse {
   versions: VersionVector;
   /** Whether the replica must pull again. */
   has_more: boolean;
+  /** The id of the service. */
+  service?: string;
+  /** The number of events of the service; absent if that of the request is outdated. */
+  position?: number;
+  /** With compare: the digest of the events that both sides have. */
+  digest?: number;
   /** The kind of document; tables if absent. */
   kind?: DocumentKind;
 }

@@ -1,6 +1,12 @@
 package dev.thalweg.server;
 
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.journal.FileJournal;
+import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
@@ -15,11 +21,19 @@ import dev.thalweg.server.session.RecentMessages;
 import dev.thalweg.server.session.TenantUsage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.PrivateFolder;
+import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -42,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ThalwegServer implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ThalwegServer.class.getName());
     private static final int START_SECONDS = 30;
     private static final int STOP_SECONDS = 20;
     private static final int IDLE_SECONDS = 60;
@@ -53,12 +68,15 @@ public final class ThalwegServer implements AutoCloseable {
     private final Committer committer;
     private final DocumentHost documents;
     private final SyncService sync;
+    private final SyncHost localFirst;
     private final ExecutorService requests;
     private final ExecutorService endpoints;
     private final ExecutorService workers;
     private final Listener listener;
     private final EmbeddedDocuments embedded;
     private final boolean encrypted;
+    /* The journal that this service has opened itself. */
+    private final List<QueuedJournal> ownJournals = new CopyOnWriteArrayList<>();
     private boolean closed;
 
     private ThalwegServer(ServerSettings settings, DocumentStore store, Function<Executor, Journal> journals,
@@ -84,7 +102,10 @@ public final class ThalwegServer implements AutoCloseable {
         ResourceLimits shared = options.tenants().several() ? settings.limits()
                 : settings.limits().with(Limit.TENANT_SHARE, 100);
         sync = new SyncService(journals, shared, options.entries(), fatal.threads("thalweg-sync"));
-        listener = new Listener(settings, store, committer, stored, documents, sync, requests, endpoints, fatal, clock);
+        SyncHost host = settings.localFirst().apply(sync);
+        localFirst = host;
+        listener = new Listener(settings.withLocalFirst(local -> host), store, committer, stored, documents, sync,
+                requests, endpoints, fatal, clock);
         embedded = new EmbeddedDocuments(documents, store, stored, listener::loop, requests, settings.limits());
     }
 
@@ -96,14 +117,53 @@ public final class ThalwegServer implements AutoCloseable {
     }
 
     /**
-     * Starts a service and waits until it listens. Local-first documents are kept in memory only and are lost when it
-     * stops.
+     * Starts a service and waits until it listens. With a {@link SqliteStore}, local-first documents are stored in the
+     * subfolder {@code local-first} of its folder. With any other store they are kept in memory and lost when the service
+     * stops; a warning says so unless it is a {@link MemoryStore}.
      *
      * @param store stores ordered documents; closed with the service
      * @throws ServerException if it cannot start, for example because the port is taken; the store is closed then
      */
     public static ThalwegServer start(ServerOptions options, DocumentStore store) throws ServerException {
+        Path folder = store instanceof SqliteStore sqlite ? sqlite.localFirstFolder() : null;
+        if (folder != null) {
+            return start(options, store, folder);
+        }
+        if (!(store instanceof MemoryStore)) {
+            LOG.log(System.Logger.Level.WARNING, "Local-first documents are kept in memory and are lost when the service"
+                    + " stops, because {0} has no folder for them. Pass a journal to ThalwegServer.start to store them.",
+                    store.getClass().getName());
+        }
         return start(options, store, outcomes -> new MemoryJournal(ResourceLimits.DEFAULT.get(Limit.MEMORY_STORE)));
+    }
+
+    private static ThalwegServer start(ServerOptions options, DocumentStore store, Path folder) throws ServerException {
+        FileJournal files;
+        try {
+            PrivateFolder.prepare(folder);
+            files = FileJournal.open(folder, (file, from, length, reason) -> LOG.log(System.Logger.Level.WARNING,
+                    file + ", byte " + from + ": " + reason));
+        } catch (IOException e) {
+            close(store);
+            throw new ServerException("cannot open the local-first documents in " + folder + ": " + e.getMessage(), e);
+        }
+        List<QueuedJournal> opened = new ArrayList<>();
+        try {
+            ThalwegServer server = start(options, store, outcomes -> {
+                opened.add(new QueuedJournal(files, outcomes));
+                return opened.getLast();
+            });
+            server.ownJournals.addAll(opened);
+            return server;
+        } catch (ServerException | RuntimeException e) {
+            opened.forEach(QueuedJournal::close);
+            try {
+                files.close();
+            } catch (IOException suppressed) {
+                e.addSuppressed(suppressed);
+            }
+            throw e;
+        }
     }
 
     /**
@@ -202,6 +262,31 @@ public final class ThalwegServer implements AutoCloseable {
         return documents.close(document, reason);
     }
 
+    /**
+     * Deletes a local-first document permanently, on whichever node has it. Devices that still have it cannot upload it
+     * again: their sessions close with the code 410. Its name can be used for a new document.
+     *
+     * @return completes with whether the document existed, or with a {@link ServerException}; call it again then
+     * @throws IllegalArgumentException if no document can have that name
+     */
+    public CompletableFuture<Boolean> deleteLocalFirst(DocumentKey document) {
+        var unused = SyncService.stream(document);
+        CompletableFuture<Boolean> deleted = new CompletableFuture<>();
+        localFirst.request(document, "delete", JsonObject.EMPTY, workers, new Outcome<>() {
+            @Override
+            public void succeeded(JsonObject response) {
+                deleted.complete(JsonValue.of(true).equals(response.get("deleted")));
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                deleted.completeExceptionally(
+                        new ServerException("cannot delete " + document + ": " + failure.message(), null));
+            }
+        });
+        return deleted;
+    }
+
     /** Returns the reason why clients cannot add service documents or operations at the moment, or null if they can. */
     public @Nullable String full() {
         return store.full();
@@ -264,6 +349,8 @@ public final class ThalwegServer implements AutoCloseable {
             close(store);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            ownJournals.forEach(QueuedJournal::close);
         }
     }
 }

@@ -3,11 +3,13 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.eventgraph.RichText;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
@@ -15,7 +17,9 @@ import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.journal.BlockingJournal;
+import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
@@ -23,10 +27,15 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.http.EventLoops;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.internal.Storage;
 import dev.thalweg.testkit.process.ChildProcess;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +46,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Clients of three nodes, and programs in the process of a fourth one, use the same documents. */
 @Tag("processes")
@@ -224,7 +234,75 @@ class ClusterClientsTest {
                         });
                     }
                 }
+                for (String id : ids) {
+                    SharedDocument<RichText> text = write(remote, id, "Ropes");
+                    assertThat(server.deleteLocalFirst(new DocumentKey("tinylicious", id)).get(60, TimeUnit.SECONDS))
+                            .isTrue();
+                    awaitDeleted(text);
+                }
             }
+        }
+    }
+
+    private static ThalwegClient client(int node) {
+        return ThalwegClient.at(cluster.nodes.get(node).address(), new InsecureTokenProvider("12345", "Ada"));
+    }
+
+    private static SharedDocument<RichText> write(ThalwegClient client, String id, String words) throws Exception {
+        SharedDocument<RichText> text = client.openText(id).get(60, TimeUnit.SECONDS);
+        text.edit(edited -> edited.insert(edited.length(), words));
+        text.synced().get(60, TimeUnit.SECONDS);
+        return text;
+    }
+
+    /* The client sends nothing meanwhile. */
+    private static void awaitDeleted(SharedDocument<RichText> text) {
+        await().atMost(LIMIT).until(() -> text.connectionState() == ConnectionState.CLOSED);
+    }
+
+    private static JsonObject pull(int node, String id, String known) throws Exception {
+        HttpRequest pull = HttpRequest.newBuilder(URI.create(cluster.nodes.get(node).address() + "/api/pull"))
+                .header("Authorization", "Bearer " + new InsecureTokenProvider("12345", "Ada").sign("tinylicious", id))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"kind\":\"text\",\"known_peers\":" + known + "}")).build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return (JsonObject) JsonValue.parse(http.send(pull, HttpResponse.BodyHandlers.ofString()).body());
+        }
+    }
+
+    @Test
+    void aTextThatTheCommandDeletesIsGoneOnAllNodes() throws Exception {
+        try (ThalwegClient first = client(0); ThalwegClient second = client(1); ThalwegClient third = client(2)) {
+            List<SharedDocument<RichText>> texts = List.of(write(first, "diary", "Dear "),
+                    write(second, "diary", "diary"));
+            JsonObject before = pull(0, "diary", "{}");
+            assertThat(new CommandLine(new Main()).execute("delete",
+                    cluster.database.url() + (cluster.database.url().contains("?") ? "&" : "?") + "user="
+                            + cluster.database.user(),
+                    "tinylicious/diary")).isZero();
+            texts.forEach(ClusterClientsTest::awaitDeleted);
+            assertThat(write(third, "diary", "New").<String>read(RichText::text)).isEqualTo("New");
+            for (int node = 0; node < 3; node++) {
+                assertThat(pull(node, "diary", before.object("versions").toJson()).integer("code", 0, 999))
+                        .isEqualTo(410);
+                // The owners of these documents differ.
+                assertThat(pull(node, "other" + node, "{}").string("service")).isEqualTo(before.string("service"));
+            }
+        }
+    }
+
+    @Test
+    void anIdleClientSendsAgainWhatTheDatabaseHasLost() throws Exception {
+        try (ThalwegClient client = client(1); Storage storage = Storage.database(cluster.database)) {
+            String stream = "tinylicious/log";
+            SharedDocument<RichText> text = write(client, "log", "Monday");
+            BlockingJournal journal = storage.journal();
+            byte[] first = ((JournalEntry.Intact) journal.read(stream, 0, 1).getFirst()).bytes();
+            text.edit(edited -> edited.insert(0, "Sunday, "));
+            text.synced().get(60, TimeUnit.SECONDS);
+            // The state of a standby that lacks the last transaction.
+            journal.write(List.of(new JournalWrite.Delete(stream), new JournalWrite.Append(stream, 0, List.of(first))));
+            await().atMost(LIMIT).until(() -> journal.extent(stream).version() == 2);
+            assertThat(pull(2, "log", "{}").toJson()).contains("Sunday, ", "Monday");
         }
     }
 

@@ -248,6 +248,7 @@ class RoutesTest {
             notes.synced().get(60, TimeUnit.SECONDS);
             call("GET " + console + "/local-first", KEY, "");
             call("GET " + console + "/local-first/{tenant}/{document}", KEY, "", "acme", "notes");
+            call("DELETE " + console + "/local-first/{tenant}/{document}", KEY, "", "acme", "notes");
         }
         call("GET " + console + "/activity", KEY, "");
         call("GET " + console + "/tenants", KEY, "");

@@ -86,6 +86,11 @@ public final class SqliteStore implements ManagedStore {
         return store;
     }
 
+    /** Returns the subfolder for the journal of local-first documents, or null if the store was opened for reading. */
+    public @Nullable Path localFirstFolder() {
+        return writer == null ? null : directory.toPath().resolve("local-first");
+    }
+
     /* Waits until the service has committed its last messages, or does it if the service has crashed. */
     private static void complete(Path directory) throws StoreException {
         Path log = directory.resolve(AppendLog.NAME);

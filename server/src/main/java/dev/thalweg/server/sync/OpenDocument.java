@@ -29,6 +29,8 @@ final class OpenDocument {
     int tasks;
     /** {@link System#nanoTime} in milliseconds when the document became unused; guarded by the lock of the service. */
     long unusedSince;
+    /** The same clock when the document was last compared with the journal; guarded by the lock of the service. */
+    long refreshedAt;
     /** The result of {@link #memory} when the service last counted it; guarded by the lock of the service. */
     double counted;
 
@@ -93,6 +95,13 @@ final class OpenDocument {
         List<Outcome<SyncHub>> all = List.copyOf(waiting);
         waiting.clear();
         return all;
+    }
+
+    /** Compares the document with the journal if it is loaded. */
+    void refresh() {
+        if (hub != null) {
+            hub.refresh();
+        }
     }
 
     /** Completes pending requests, closes the hub, and calls back. The next request loads the document again. */

@@ -13,7 +13,8 @@ public interface SyncHost {
     /**
      * Handles a request.
      *
-     * @param name {@code state}, {@code pull} or {@code push}
+     * @param name {@code state}, {@code pull} or {@code push}; or {@code delete}, whose response has the boolean
+     *             {@code deleted}
      * @param body as in the HTTP request
      * @param workers threads that encode responses
      * @param outcome receives the body of the response

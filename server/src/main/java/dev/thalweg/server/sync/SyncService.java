@@ -6,6 +6,7 @@ import dev.thalweg.ephemeral.EphemeralState;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -48,6 +49,9 @@ public final class SyncService implements SyncHost {
     /* Unloaded documents whose names and latest departures are remembered. */
     private static final int MAX_NAMES = 1000;
     private static final EphemeralState NOBODY = new EphemeralState(Map.of(), Map.of());
+    /* Each document in use is compared with the journal this often, but at most 100 documents in a second. */
+    private static final long REFRESH_MILLIS = 2000;
+    private static final long REFRESH_MILLIS_PER_DOCUMENT = 10;
     private static final int MAX_THREADS = 32;
     private static final int MAX_TENANT_THREADS = 16;
 
@@ -55,6 +59,7 @@ public final class SyncService implements SyncHost {
     private final HubSettings settings;
     private final DocumentQueues queues;
     private final Journal journal;
+    private final ServiceId id;
     private final long maxIdleMillis;
     private final Object journalLock = new Object();
     /* Guarded by this, like the fields below. */
@@ -100,6 +105,9 @@ public final class SyncService implements SyncHost {
                 task.run();
             }
         });
+        id = new ServiceId(journal, journalLock);
+        // Created now, so that even the first backup has it.
+        id.get(Outcome.ignored());
         Thread cleaner = threads.newThread(this::unloadUnused);
         cleaner.setName("thalweg-sync-unload");
         cleaner.start();
@@ -181,6 +189,7 @@ public final class SyncService implements SyncHost {
             document = used.get(key);
             if (document == null) {
                 document = takeUnused(key);
+                document.refreshedAt = now();
                 used.put(key, document);
             }
             document.tasks++;
@@ -268,11 +277,24 @@ public final class SyncService implements SyncHost {
         synchronized (this) {
             while (!stopped) {
                 unload(now() - maxIdleMillis);
+                refresh();
                 try {
-                    wait(Math.max(1, maxIdleMillis / 4));
+                    wait(Math.max(1, Math.min(REFRESH_MILLIS / 4, maxIdleMillis / 4)));
                 } catch (InterruptedException e) {
                     return;
                 }
+            }
+        }
+    }
+
+    /* Lets clients that send nothing notice when the journal has lost events or their document was deleted. */
+    private void refresh() {
+        long now = now();
+        long interval = Math.max(REFRESH_MILLIS, REFRESH_MILLIS_PER_DOCUMENT * used.size());
+        for (OpenDocument document : List.copyOf(used.values())) {
+            if (!stopping && now - document.refreshedAt >= interval) {
+                document.refreshedAt = now;
+                submit(document.key, OpenDocument::refresh);
             }
         }
     }
@@ -301,13 +323,11 @@ public final class SyncService implements SyncHost {
         try {
             switch (name) {
                 case "state" -> ask(key, SyncHub::state, encoded(workers, SyncJson::state, outcome));
-                case "pull" -> {
-                    DocumentKind kind = SyncJson.readKind(body);
-                    Map<String, Integer> known = SyncJson.readKnown(body);
-                    int limit = SyncJson.readLimit(body);
-                    ask(key, (hub, reply) -> hub.pull(kind, known, limit, reply),
-                            encoded(workers, SyncJson::pullReply, outcome));
-                }
+                case "pull" -> id.get(Outcome.then(outcome, service -> this.<JsonObject>ask(key,
+                        (hub, reply) -> hub.pull(body, reply),
+                        encoded(workers, reply -> reply.with("service", JsonValue.of(service)), outcome))));
+                case "delete" -> this.<Boolean>ask(key, SyncHub::delete,
+                        encoded(workers, deleted -> JsonObject.of("deleted", JsonValue.of(deleted)), outcome));
                 case "push" -> {
                     DocumentKind kind = SyncJson.readKind(body);
                     String peer = SyncJson.readPeer(body);

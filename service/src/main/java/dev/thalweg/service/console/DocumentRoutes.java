@@ -37,6 +37,7 @@ final class DocumentRoutes {
     private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
     private static final int SUMMARIES = 200;
     /* Longer texts are cut, so that the page remains usable. */
+    private static final int DELETE_SECONDS = 25;
     private static final int MAX_OPERATION = 4_000;
     private static final int MAX_VALUE = 300_000;
     private static final int MAX_CONTENTS = 2_000_000;
@@ -61,6 +62,8 @@ final class DocumentRoutes {
         String document = "/documents/{tenant}/{document}";
         table.add("GET", document, TENANT_ADMIN, call -> details(call.document()))
                 .addAudited("DELETE", document, TENANT_ADMIN, call -> delete(call.document()))
+                .addAudited("DELETE", "/local-first/{tenant}/{document}", TENANT_ADMIN,
+                        call -> deleteLocalFirst(call.document()))
                 .add("GET", document + "/contents", TENANT_ADMIN, this::current)
                 .add("GET", document + "/operations", TENANT_ADMIN, call -> operations(call.request(), call.document()))
                 .add("GET", document + "/summaries", TENANT_ADMIN, call -> summaries(call.document()))
@@ -107,6 +110,26 @@ final class DocumentRoutes {
         store.delete(document);
         opened.close(document);
         return Response.json(200, JsonObject.EMPTY);
+    }
+
+    private Response deleteLocalFirst(DocumentKey document) throws AccountException {
+        ThalwegServer running = server;
+        if (running == null) {
+            throw new AccountException(503, "The service is starting; try again", 1);
+        }
+        try {
+            if (!running.deleteLocalFirst(document).get(DELETE_SECONDS, TimeUnit.SECONDS)) {
+                throw new AccountException(404, "There is no document '" + document.documentId() + "'");
+            }
+            return Response.json(200, JsonObject.EMPTY);
+        } catch (IllegalArgumentException e) {
+            throw new AccountException(400, "No document can have this name: " + e.getMessage());
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(System.Logger.Level.WARNING, "{0} may not have been deleted: {1}", document, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new AccountException(503, "The document may not have been deleted; try again", 1);
     }
 
     /* Otherwise the next edit of a client would be an error of the store. */

@@ -1,7 +1,7 @@
 /* The search for documents. */
-import { get, path } from "./api.js";
+import { get, path, request } from "./api.js";
 import { liveContents } from "./contents.js";
-import { count, date, field, h, number, table } from "./dom.js";
+import { confirmed, count, date, field, h, number, table } from "./dom.js";
 
 export const documentAddress = (tenant, id, ...tab) => `#/${path("documents", tenant, id, ...tab)}`;
 
@@ -10,9 +10,17 @@ export async function localFirstView(at) {
   const [, tenant, id] = at.path;
   at.title = id;
   const facts = h("p", { class: "note facts" }, "local-first document");
+  const address = `console/${path("local-first", tenant, id)}`;
+  const remove = h("button", {
+    type: "button", onclick: () => confirmed("Delete this document?",
+      `All contents and the history of '${id}' are deleted permanently. Devices that have a copy cannot upload it again.`, id, "Delete document", async () => {
+        await request("DELETE", address);
+        location.hash = `#/${path("documents", tenant)}`;
+      }),
+  }, "Delete…");
   return [h("section", null,
     h("p", { class: "note trail" }, h("a", { href: "#/documents" }, "Documents"), " / ", h("a", { href: `#/${path("documents", tenant)}` }, tenant)),
-    h("h1", null, id), facts, await liveContents(at, `console/${path("local-first", tenant, id)}`))];
+    h("div", { class: "head" }, h("h1", null, id), remove), facts, await liveContents(at, address))];
 }
 
 export async function documentsView(at) {

@@ -177,7 +177,7 @@ class ConsoleTest {
     }
 
     @Test
-    void showsLocalFirstDocuments() throws Exception {
+    void showsAndDeletesLocalFirstDocuments() throws Exception {
         try (ThalwegClient client = ThalwegClient.at(server.address(), new InsecureTokenProvider("12345", "Ada"))) {
             SharedDocument<RichText> text = client.openText("minutes").get(60, TimeUnit.SECONDS);
             text.edit(now -> now.insert(0, "Agenda"));
@@ -192,8 +192,13 @@ class ConsoleTest {
             assertThat(get("local-first/tinylicious/minutes?known=" + known, KEY).toJson()).contains("Agenda: budget");
             String admin = session("beta", "admin");
             assertThat(ids(get("local-first", admin))).isEmpty();
-            assertThat(send("GET", "api/console/local-first/tinylicious/minutes", admin, "").statusCode())
-                    .isEqualTo(404);
+            String route = "api/console/local-first/tinylicious/minutes";
+            assertThat(send("GET", route, admin, "").statusCode()).isEqualTo(404);
+            assertThat(send("DELETE", route, admin, "").statusCode()).isEqualTo(404);
+            assertThat(send("DELETE", route, KEY, "").statusCode()).isEqualTo(200);
+            assertThat(send("DELETE", route, KEY, "").statusCode()).isEqualTo(404);
+            assertThat(send("GET", route, KEY, "").statusCode()).isEqualTo(404);
+            assertThat(ids(get("local-first", KEY))).isEmpty();
         }
     }
 

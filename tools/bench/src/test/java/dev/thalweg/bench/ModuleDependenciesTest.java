@@ -40,7 +40,7 @@ class ModuleDependenciesTest {
             Map.entry("jvm", CORE),
             Map.entry("jvm/journals", Set.of("core/replication", "jvm")),
             Map.entry("jvm/cluster", Set.of("core/base", "core/replication")),
-            Map.entry("server", Set.of("core/base", "core/protocol", "core/replication", "core/localfirst")),
+            Map.entry("server", Set.of("core/base", "core/protocol", "core/replication", "core/localfirst", "jvm")),
             Map.entry("server-stub", and("server", "jvm")),
             Map.entry("service", and("server", "jvm", "jvm/journals")),
             Map.entry("samples", and("jvm")),

@@ -1,19 +1,17 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.jvm.journal.BlockingJournal;
-import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.sync.SyncService;
 import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code delete}: deletes documents permanently. */
-@Command(name = "delete", mixinStandardHelpOptions = true, sortOptions = false, description = "Deletes documents permanently, with their history. Backups still contain them. Stop the service before, because it may have a document in memory.")
+@Command(name = "delete", mixinStandardHelpOptions = true, sortOptions = false, description = "Deletes documents permanently, with their history. Backups still contain them. Stop the service before, because it may have a service document in memory.")
 final class DeleteCommand extends AdminCommand {
     @Parameters(index = "0", paramLabel = "STORE", description = "Folder of a service, or URL of its database.")
     private String store = "";
@@ -26,9 +24,10 @@ final class DeleteCommand extends AdminCommand {
         List<DocumentKey> documents = names.stream().map(AdminCommand::document).toList();
         int missing = 0;
         try (Storage from = open(store, false)) {
+            Set<DocumentKey> localFirst = LocalFirstDeletion.run(from.journal(), documents);
             for (DocumentKey document : documents) {
                 boolean existed = from.documents().delete(document);
-                existed |= deleteStream(from.journal(), document);
+                existed |= localFirst.contains(document);
                 System.out.println((existed ? "Deleted " : "There is no document ") + document);
                 missing += existed ? 0 : 1;
                 if (existed) {
@@ -38,14 +37,5 @@ final class DeleteCommand extends AdminCommand {
             }
         }
         return missing == 0 ? 0 : 1;
-    }
-
-    private static boolean deleteStream(BlockingJournal journal, DocumentKey document) throws IOException {
-        String stream = SyncService.stream(document);
-        if (!journal.streams(stream).contains(stream)) {
-            return false;
-        }
-        var unused = journal.write(List.of(new JournalWrite.Delete(stream)));
-        return true;
     }
 }

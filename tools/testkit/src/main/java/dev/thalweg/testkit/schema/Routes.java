@@ -202,5 +202,6 @@ public final class Routes {
         add("GET", "/local-first/{tenant}/{document}", "Returns the texts, lists or tables of a local-first document.",
                 Map.of("known", "The sequence number of the contents that the client has."), null, 200,
                 ref("Contents"));
+        delete("/local-first/{tenant}/{document}", "Deletes a local-first document.");
     }
 }

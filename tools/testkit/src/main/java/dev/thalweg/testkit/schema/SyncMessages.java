@@ -45,9 +45,17 @@ final class SyncMessages {
                     optional("refused", TEXT.list(), "Why entries of a signed document were rejected."))),
             new Definition("PullRequest", "Requests events from the service.", object(
                     required("known_peers", ref("VersionVector"), "What the replica has."),
-                    optional("limit", INTEGER, "The largest number of events."), KIND)),
+                    optional("limit", INTEGER, "The largest number of events."),
+                    optional("compare", BOOLEAN, "Whether the response must have a digest."),
+                    optional("position", INTEGER, "From an earlier response; known_peers then has only later events."),
+                    optional("digest", INTEGER, "With position: the digest of the events that both name."), KIND)),
             new Definition("PullResponse", "Events that the replica lacks.", object(EVENTS, FRONTIER, VERSIONS,
-                    required("has_more", BOOLEAN, "Whether the replica must pull again."), KIND)),
+                    required("has_more", BOOLEAN, "Whether the replica must pull again."),
+                    optional("service", TEXT, "The id of the service."),
+                    optional("position", INTEGER, "The number of events of the service; absent if that of the request"
+                            + " is outdated."),
+                    optional("digest", INTEGER, "With compare: the digest of the events that both sides have."),
+                    KIND)),
             new Definition("SyncClientMessage", "A message that a replica sends over the WebSocket.",
                     new Either(List.of(
                             object(required("type", constant("join"), ""),
