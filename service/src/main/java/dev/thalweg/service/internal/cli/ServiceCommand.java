@@ -116,6 +116,10 @@ public final class ServiceCommand {
     }
 
     private static ServiceCommand of(CommandSpec command) {
+        // The options that are mixed into this object get its own specification, which has no root above it.
+        if (command.userObject() instanceof ServiceCommand service) {
+            return service;
+        }
         for (CommandSpec mixin : command.root().mixins().values()) {
             if (mixin.userObject() instanceof ServiceCommand service) {
                 return service;
