@@ -627,8 +627,9 @@
             <quiet>true</quiet>
             <!-- The class path, as when compiling: the server uses packages that Vert.x does not export to modules. -->
             <legacyMode>true</legacyMode>
-            <!-- Replacements of JDK classes, which programs use under the original names. -->
-            <excludePackageNames>dev.thalweg.web.natives</excludePackageNames>
+            <!-- Replacements of JDK classes, which programs use under the original names, and internal packages. A
+                 wildcard at the end matches one level. -->
+            <excludePackageNames>dev.thalweg.web.natives,*.internal,*.internal.*,*.internal.*.*</excludePackageNames>
             <doclint>all,-missing</doclint>
             <!-- The build does not depend on other web sites. -->
             <detectJavaApiLink>false</detectJavaApiLink>
