@@ -2,13 +2,13 @@ package dev.thalweg.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.programs.conformance.Conformance;
+import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;
-import dev.thalweg.testkit.cli.CorpusFiles;
 import dev.thalweg.testkit.cli.Replays;
 import dev.thalweg.testkit.laws.LatticeModel;
 import dev.thalweg.testkit.laws.LatticeModels;
-import dev.thalweg.programs.conformance.Conformance;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

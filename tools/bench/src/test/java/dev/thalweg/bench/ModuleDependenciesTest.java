@@ -53,7 +53,7 @@ class ModuleDependenciesTest {
                     and("tools/fakes", "tools/testkit", "jvm", "jvm/journals", "server", "server-stub",
                             "service")));
 
-    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(ARROWS.keySet().stream()
+    static final JavaClasses CLASSES = new ClassFileImporter().importPaths(ARROWS.keySet().stream()
             .map(module -> ROOT.resolve(module).resolve("target/classes")).filter(Files::isDirectory)
             .collect(Collectors.toList()));
 

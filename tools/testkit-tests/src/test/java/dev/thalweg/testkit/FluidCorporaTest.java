@@ -2,7 +2,6 @@ package dev.thalweg.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.testkit.cli.CorpusFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

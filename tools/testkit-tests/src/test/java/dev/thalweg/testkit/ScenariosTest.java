@@ -3,6 +3,7 @@ package dev.thalweg.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.testkit.scenarios.Scenarios;
 import org.junit.jupiter.api.Test;
 
 class ScenariosTest {

@@ -1,6 +1,6 @@
 package dev.thalweg.bench.peers;
 
-import dev.thalweg.testkit.cli.CorpusFiles;
+import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.testkit.workload.EditScript;
 import java.io.BufferedReader;
 import java.io.IOException;

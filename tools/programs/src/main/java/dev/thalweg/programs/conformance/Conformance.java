@@ -1,6 +1,6 @@
 package dev.thalweg.programs.conformance;
 
-import dev.thalweg.testkit.Scenarios;
+import dev.thalweg.testkit.scenarios.Scenarios;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 

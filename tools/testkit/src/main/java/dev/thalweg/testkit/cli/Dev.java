@@ -1,5 +1,6 @@
 package dev.thalweg.testkit.cli;
 
+import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.testkit.RandomRunner;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;

@@ -2,7 +2,7 @@ package dev.thalweg.testkit.trace;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.testkit.cli.CorpusFiles;
+import dev.thalweg.testkit.CorpusFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

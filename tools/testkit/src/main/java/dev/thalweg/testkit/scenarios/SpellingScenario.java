@@ -1,4 +1,4 @@
-package dev.thalweg.testkit;
+package dev.thalweg.testkit.scenarios;
 
 import dev.thalweg.bytes.Base64;
 import dev.thalweg.bytes.Percent;
@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.testkit.Rng;
 import java.util.ArrayList;
 import java.util.List;
 

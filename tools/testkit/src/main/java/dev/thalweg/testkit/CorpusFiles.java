@@ -1,8 +1,7 @@
-package dev.thalweg.testkit.cli;
+package dev.thalweg.testkit;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.testkit.CorpusPlayer;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,11 @@
-package dev.thalweg.testkit;
+package dev.thalweg.testkit.scenarios;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.testkit.RandomRunner;
+import dev.thalweg.testkit.Script;
+import dev.thalweg.testkit.Subject;
+import dev.thalweg.testkit.Subjects;
 import dev.thalweg.testkit.laws.LatticeModel;
 import dev.thalweg.testkit.laws.LatticeModels;
 import dev.thalweg.testkit.laws.Laws;

@@ -1,0 +1,95 @@
+package dev.thalweg.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.library.cycle_detection.CycleDetector;
+import com.tngtech.archunit.library.cycle_detection.Edge;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The packages of all modules have no cycles, except for those that released types force. A package named
+ * {@code internal} and its subpackages count as a part of the package above. The main class of a program is above all
+ * packages, unless another package uses it.
+ */
+class PackageCyclesTest {
+    private static final String ROOT = "dev.thalweg.";
+
+    /**
+     * {@code ThalwegServer} starts these packages, and their released members take or implement settings, limits and
+     * monitors, which were released in its package. Neither can move.
+     */
+    private static final Set<Arrow> FORCED = Set.of(
+            new Arrow("server.embedded", "server"), // EmbeddedDocuments has ResourceLimits
+            new Arrow("server.http", "server"), // Listener takes ServerSettings
+            new Arrow("server.session", "server"), // Committer takes a ServerMonitor
+            new Arrow("server.sync", "server")); // SyncService takes ResourceLimits
+
+    /** The dependencies between packages, each with an example. */
+    private static final Map<Arrow, String> ARROWS = arrows();
+
+    private record Arrow(String from, String to) implements Edge<String> {
+        @Override
+        public String getOrigin() {
+            return from;
+        }
+
+        @Override
+        public String getTarget() {
+            return to;
+        }
+    }
+
+    @Test
+    void packagesHaveNoOtherCycles() {
+        assertThat(cycles(FORCED).stream().map(cycle -> cycle.stream()
+                .map(arrow -> "\n" + arrow.from + " -> " + arrow.to + ": " + ARROWS.get(arrow))
+                .collect(Collectors.joining()))).isEmpty();
+    }
+
+    @Test
+    void eachExceptionClosesACycle() {
+        assertThat(cycles(Set.of()).stream().flatMap(Collection::stream)).containsAll(FORCED);
+    }
+
+    private static List<List<Arrow>> cycles(Set<Arrow> ignored) {
+        Set<String> packages = new HashSet<>();
+        ARROWS.keySet().forEach(arrow -> packages.addAll(List.of(arrow.from, arrow.to)));
+        List<Arrow> arrows = ARROWS.keySet().stream().filter(arrow -> !ignored.contains(arrow)).toList();
+        return CycleDetector.detectCycles(packages, arrows).stream().map(cycle -> cycle.getEdges()).toList();
+    }
+
+    private static Map<Arrow, String> arrows() {
+        Map<Arrow, String> arrows = new HashMap<>();
+        for (JavaClass type : ModuleDependenciesTest.CLASSES) {
+            if (!isProgram(type)) {
+                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                    JavaClass target = dependency.getTargetClass().getBaseComponentType();
+                    if (target.getName().startsWith(ROOT) && !packageOf(target).equals(packageOf(type))) {
+                        arrows.putIfAbsent(new Arrow(packageOf(type), packageOf(target)), dependency.getDescription());
+                    }
+                }
+            }
+        }
+        return arrows;
+    }
+
+    private static boolean isProgram(JavaClass type) {
+        return type.getEnclosingClass().map(PackageCyclesTest::isProgram)
+                .orElseGet(() -> type.tryGetMethod("main", String[].class).isPresent()
+                        && type.getDirectDependenciesToSelf().stream()
+                                .allMatch(use -> packageOf(use.getOriginClass()).equals(packageOf(type))));
+    }
+
+    private static String packageOf(JavaClass type) {
+        return type.getPackageName().replaceFirst("\\.internal(\\..*)?$", "").replace(ROOT, "");
+    }
+}
