@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,19 +22,24 @@ class CartSampleIT {
         nodes.forEach(ChildProcess::close);
     }
 
-    private ChildProcess start(String name) throws IOException {
-        ChildProcess node = Samples.run("cart", List.of(name, "a secret of all nodes"));
+    private ChildProcess start(Path version, String name) throws IOException {
+        ChildProcess node = Samples.run(version, "cart", List.of(name, "a secret of all nodes"));
         nodes.add(node);
         node.awaitLine("cart: ");
         return node;
     }
 
-    @Test
-    void editsOfStoppedNodesAreMerged() throws Exception {
-        Samples.deleteData("cart");
-        ChildProcess river = start("river");
-        ChildProcess mill = start("mill");
-        ChildProcess weir = start("weir");
+    static List<Path> versions() throws IOException {
+        return Samples.versions("cart").stream().filter(version -> !Samples.isFirstRelease(version)).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void editsOfStoppedNodesAreMerged(Path version) throws Exception {
+        Samples.deleteData(version, "cart");
+        ChildProcess river = start(version, "river");
+        ChildProcess mill = start(version, "mill");
+        ChildProcess weir = start(version, "weir");
         river.writeLine("eggs");
         river.awaitLine("Written[nodes=[");
         mill.awaitLine("cart: eggs");
@@ -49,17 +53,17 @@ class CartSampleIT {
         assertThat(river.finish()).isZero();
         assertThat(mill.finish()).isZero();
 
-        ChildProcess alone = start("weir");
+        ChildProcess alone = start(version, "weir");
         alone.writeLine("eggs");
         assertThat(alone.awaitLine("TimedOut")).isEqualTo("[nodes=[weir], missing=[mill, river]]");
 
-        start("river").awaitLine("cart: eggs tea");
-        start("mill").awaitLine("cart: eggs tea");
+        start(version, "river").awaitLine("cart: eggs tea");
+        start(version, "mill").awaitLine("cart: eggs tea");
         alone.awaitLine("cart: eggs tea");
     }
 
     static List<Path> releases() throws IOException {
-        return Samples.releases("cart");
+        return Samples.releases("cart").stream().filter(Samples::isFirstRelease).toList();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

@@ -27,20 +27,36 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Data stored by release 5aa6ca1 that only a browser or Fluid's own client can read. {@code e2e/released} covers the
- * rest.
+ * Data stored by releases that only a browser or Fluid's own client can read. {@code e2e/released} covers the rest.
  */
 class ReleasedDataIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final Path DATA = ROOT.resolve("e2e/released/data/5aa6ca1");
+    private static final Path SECOND = DATA.resolveSibling("d129ae21");
+    private static final String READ_TEXT = """
+            async ({ url, store, online }) => {
+                const { InsecureTokenProvider, openText } = await import("/module/thalweg-local.js");
+                const tokenProvider = new InsecureTokenProvider("12345", "reader");
+                const { text, session } = await openText("log: browser", { url, tokenProvider, store: store || undefined });
+                if (online) {
+                    await session.synced();
+                }
+                session.disconnect();
+                await session.close();
+                return text.text;
+            }""";
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
     /** Opens a page in a browser with the storage of the released pages. */
     private Page visit(String address, String state) throws IOException {
+        return visit(address, DATA.resolve("browser").resolve(state));
+    }
+
+    private Page visit(String address, Path state) throws IOException {
         URI origin = URI.create(address).resolve("/");
-        String stored = Files.readString(DATA.resolve("browser").resolve(state)).replace("\"http://localhost\"",
+        String stored = Files.readString(state).replace("\"http://localhost\"",
                 "\"" + origin.getScheme() + "://" + origin.getAuthority() + "\"");
         return browser.visit(address, new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE)
                 .setStorageState(stored));
@@ -115,14 +131,39 @@ class ReleasedDataIT {
     }
 
     @Test
-    @Tag("interop")
-    void fluidsClientOpensTheReleasedDocument(@TempDir Path directory) throws Exception {
-        Path folder = directory.resolve("service");
-        try (Stream<Path> files = Files.walk(DATA.resolve("service"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, folder.resolve(DATA.resolve("service").relativize(file).toString()));
+    void theStoredTextHasTheUnsentEditsOfTwoTabs(@TempDir Path directory) throws Exception {
+        browser.expect("/api/|/sync|WebSocket|40[45]");
+        Path state = SECOND.resolve("browser/texts.json");
+        String stored = "of the lock 🛶\nSent.\nNot sent by one tab.\nSent.\nNot sent by the other.\n";
+        try (StaticServer host = StaticServer.of(ROOT.resolve("web/target"));
+                ServiceProcess server = ServiceProcess.start(copy(SECOND.resolve("folder"), directory))) {
+            String address = host.address("/module/package.json");
+            assertThat(visit(address, state).evaluate(READ_TEXT,
+                    Map.of("url", host.address(""), "store", "notes", "online", false))).isEqualTo("Log " + stored);
+
+            // The service has an edit of another device. The second text has no store, so it shows what was sent.
+            Page page = visit(address, state);
+            for (String store : List.of("notes", "")) {
+                assertThat(page.evaluate(READ_TEXT, Map.of("url", server.address(""), "store", store, "online", true)))
+                        .isEqualTo("Log book " + stored);
             }
         }
+    }
+
+    private static Path copy(Path from, Path directory) throws IOException {
+        Path folder = directory.resolve("service");
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(from.relativize(file).toString()));
+            }
+        }
+        return folder;
+    }
+
+    @Test
+    @Tag("interop")
+    void fluidsClientOpensTheReleasedDocument(@TempDir Path directory) throws Exception {
+        Path folder = copy(DATA.resolve("service"), directory);
         JsonObject expected = (JsonObject) JsonValue.parse(Files.readString(DATA.resolve("module/stock.json")));
         try (ServiceProcess server = ServiceProcess.start(folder);
                 StockClient client = StockClient.start(server.port(), "released")) {

@@ -59,9 +59,19 @@ final class Samples {
         }
     }
 
-    /** Deletes what the nodes of a sample have stored. */
+    /** Returns whether a version is release 5aa6ca1, whose samples with nodes run all of them and take no input. */
+    static boolean isFirstRelease(Path version) {
+        return version.endsWith("programs/5aa6ca1");
+    }
+
+    /** Deletes what a sample of this repository has stored. */
     static void deleteData(String sample) throws IOException {
-        Path data = ROOT.resolve("samples/target/data").resolve(sample);
+        deleteData(ROOT, sample);
+    }
+
+    /** Deletes what the nodes of a sample have stored in one of its {@link #versions}. */
+    static void deleteData(Path version, String sample) throws IOException {
+        Path data = version.resolve("samples/target/data").resolve(sample);
         if (Files.exists(data)) {
             try (Stream<Path> files = Files.walk(data)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,18 +22,23 @@ class TallySampleIT {
         nodes.forEach(ChildProcess::close);
     }
 
-    private ChildProcess start(String name) throws IOException {
-        ChildProcess node = Samples.run("tally", List.of(name, "a secret of all nodes"));
+    private ChildProcess start(Path version, String name) throws IOException {
+        ChildProcess node = Samples.run(version, "tally", List.of(name, "a secret of all nodes"));
         nodes.add(node);
         return node;
     }
 
-    @Test
-    void aKilledNodeReadsItsJournalAndCatchesUp() throws Exception {
-        Samples.deleteData("tally");
-        ChildProcess river = start("river");
-        ChildProcess mill = start("mill");
-        ChildProcess weir = start("weir");
+    static List<Path> versions() throws IOException {
+        return Samples.versions("tally").stream().filter(version -> !Samples.isFirstRelease(version)).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aKilledNodeReadsItsJournalAndCatchesUp(Path version) throws Exception {
+        Samples.deleteData(version, "tally");
+        ChildProcess river = start(version, "river");
+        ChildProcess mill = start(version, "mill");
+        ChildProcess weir = start(version, "weir");
         river.awaitLine("total: 0");
         river.writeLine("5");
         weir.awaitLine("total: 5");
@@ -47,7 +51,7 @@ class TallySampleIT {
         assertThat(mill.awaitLine("counts by ")).isEqualTo("1 to 1000000 either way, not by 0");
         mill.writeLine("10");
         mill.awaitLine("total: 22");
-        weir = start("weir");
+        weir = start(version, "weir");
         weir.awaitLine("total: 22");
         weir.writeLine("100");
         mill.awaitLine("total: 122");
@@ -56,7 +60,7 @@ class TallySampleIT {
     }
 
     static List<Path> releases() throws IOException {
-        return Samples.releases("tally");
+        return Samples.releases("tally").stream().filter(Samples::isFirstRelease).toList();
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

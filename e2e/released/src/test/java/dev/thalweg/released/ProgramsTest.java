@@ -96,11 +96,18 @@ class ProgramsTest {
         Node.install();
         String compiler = Node.PROJECT + "/node_modules/typescript/bin/tsc";
         assertThat(Node.run(compiler, "--noEmit", "-p", place.resolve("samples/module").toString())).isEmpty();
-        assertThat(Node.run(compiler, "--noEmit", "--strict", "--target", "es2022", "--module", "nodenext",
-                "--moduleResolution", "nodenext", place.resolve("e2e/module/typed.ts").toString())).isEmpty();
+        try (Stream<Path> files = Files.list(place.resolve("e2e/module"))) {
+            Stream<String> options = Stream.of(compiler, "--noEmit", "--strict", "--target", "es2022", "--module",
+                    "nodenext", "--moduleResolution", "nodenext");
+            Stream<String> sources = files.map(Path::toString).filter(file -> file.endsWith(".ts"));
+            assertThat(Node.run(Stream.concat(options, sources).toArray(String[]::new))).isEmpty();
+        }
     }
 
     private static boolean differ(Path place, String folder) throws IOException {
+        if (!Files.exists(place.resolve(folder))) {
+            return false;
+        }
         try (Stream<Path> files = Files.walk(place.resolve(folder))) {
             return files.filter(Files::isRegularFile).anyMatch(file -> {
                 Path today = Node.ROOT.resolve(place.relativize(file).toString());

@@ -6,6 +6,8 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.journal.FileJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +47,13 @@ record Release(Path folder, JsonObject manifest) {
         }
     }
 
-    /** Copies a file or a folder, because whoever opens one may write to it. */
+    /** Copies a file, a folder or the contents of a zip file, because whoever opens one may write to it. */
     static Path copy(Path from, Path directory) throws IOException {
+        if (from.toString().endsWith(".zip")) {
+            try (FileSystem zip = FileSystems.newFileSystem(from)) {
+                return copy(zip.getPath("/"), directory);
+            }
+        }
         Path copy = Files.createTempDirectory(directory, "copy").resolve("data");
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

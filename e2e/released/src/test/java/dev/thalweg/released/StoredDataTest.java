@@ -75,6 +75,7 @@ class StoredDataTest {
             case "event file" -> StoredEvents.read(Files.readAllBytes(file));
             case "event message" -> StoredEvents.read(Files.readAllBytes(release.resolve(entry.string("to"))),
                     Files.readAllBytes(file));
+            case "node" -> StoredJournal.node(Release.copy(file, directory), entry);
             default -> {
                 try (StoredJournal journal = StoredJournal.open(file, directory, server)) {
                     yield journal.read(entry);

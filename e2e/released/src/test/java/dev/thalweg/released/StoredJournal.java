@@ -2,6 +2,7 @@ package dev.thalweg.released;
 
 import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Sha256;
+import dev.thalweg.crdt.ORSet;
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -11,13 +12,17 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.jvm.ReplicaNode;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.jvm.messenger.TcpMessenger;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.Membership;
 import dev.thalweg.replication.Messenger;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.data.DataType;
+import dev.thalweg.replication.data.Key;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
@@ -25,6 +30,8 @@ import dev.thalweg.replication.log.BlockDocument;
 import dev.thalweg.replication.log.ReplicaLogs;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -75,6 +82,18 @@ final class StoredJournal implements AutoCloseable {
                 QueuedJournal queued = new QueuedJournal(journal, platform.executor())) {
             return kind.equals("blocks") ? blocks(platform, queued, entry.string("id"))
                     : entity(platform, queued, entry);
+        }
+    }
+
+    /** Returns the set and the entity that the folder of a {@link ReplicaNode} has under the entry's id. */
+    static JsonValue node(Path folder, JsonObject entry) throws Exception {
+        String name = entry.string("node");
+        Key<ORSet> key = DataType.of("set", ORSet.EMPTY).key(entry.string("id"));
+        Map<String, InetSocketAddress> alone = Map.of(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (ReplicaNode node = ReplicaNode.open(name, alone, new TcpMessenger.Secret(new byte[32]), folder).join()) {
+            JsonValue set = node.store(key.type()).join().read(data -> data.get(key).value());
+            int sum = node.entity(entry.string("id"), new Sum()).join().read(ReplicatedEntity::state);
+            return JsonObject.of("set", set, "sum", JsonValue.of(sum));
         }
     }
 
@@ -147,7 +166,7 @@ final class StoredJournal implements AutoCloseable {
     }
 
     /** An entity whose events are numbers. */
-    private static final class Sum implements EventSourced<Integer, Integer, Integer> {
+    static final class Sum implements EventSourced<Integer, Integer, Integer> {
         @Override
         public Integer initial() {
             return 0;

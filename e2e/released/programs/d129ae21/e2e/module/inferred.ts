@@ -1,0 +1,42 @@
+// Types that are inferred from a schema. The compiler reports each "@ts-expect-error" that is followed by a correct line.
+import {
+    Codec, InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient, type Container,
+} from "../../web/target/module/thalweg.js";
+import { openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
+
+const tokenProvider = new InsecureTokenProvider("12345", "Ada");
+const client = new ThalwegClient({ url: "http://localhost:7070", tokenProvider });
+const note = Codec.object({ text: Codec.string() });
+const schema = { initialObjects: { votes: SharedCounter, names: SharedMap, notes: note.in(SharedMap) } };
+
+export async function use(signal: AbortSignal): Promise<string | undefined> {
+    const poll = await client.open("poll", schema, { signal, initialize: ({ votes }) => votes.increment(1) });
+    const { votes, notes } = poll.initialObjects;
+    votes.increment(1);
+    notes.set("1", { text: "hers" });
+    const count: number = poll.edit(() => votes.value);
+    // @ts-expect-error
+    votes.incremnt(1);
+    // @ts-expect-error
+    votes.increment("1");
+    // @ts-expect-error
+    notes.set("1", { txt: "hers" });
+    // @ts-expect-error
+    poll.initialObjects.vote;
+    // @ts-expect-error
+    poll.edit(async () => votes.increment(1));
+    // @ts-expect-error
+    poll.on("change", () => {});
+    for await (const state of poll.changes({ signal })) {
+        state.votes.increment(count);
+        // @ts-expect-error
+        state.votes.decrement(1);
+    }
+    const root: SharedMap = (await client.open("river-gauges")).initialObjects.root;
+    const made: Container<typeof schema> = await client.create(schema);
+    const [latest] = await client.versions(made.id ?? "");
+    const { text, session }: { text: TextDocument; session: { close(): Promise<void> } } =
+        await openText("minutes", { url: "http://localhost:7070", tokenProvider, store: "notes" });
+    await session.close();
+    return latest?.time?.toISOString() ?? `${text.length} ${root.size}`;
+}

@@ -1,0 +1,204 @@
+package dev.thalweg.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
+import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The production service of this build starts with the settings, folder or database, and exported documents of a release,
+ * and devices continue with their stored texts. The entries of a service are checked in the order of the manifest.
+ */
+class StoredProductionTest {
+    private static final long LIMIT_SECONDS = 60;
+    /** Times after which something expires or is deleted, by table. */
+    private static final Map<String, List<String>> TIMES = Map.of("account_session", List.of("expires"),
+            "account_invitation", List.of("expires"), "account_webhook", List.of("former_expires", "failing"),
+            "account_webhook_delivery", List.of("created", "finished"));
+
+    private record Delivery(Headers headers, String body) {}
+
+    private final Map<String, CompletableFuture<Delivery>> deliveries = new ConcurrentHashMap<>();
+    private final List<AutoCloseable> started = new ArrayList<>();
+    /** Receives webhooks, and responds to all other requests like a service that is unavailable. */
+    private String receiver;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void startReceiver() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server.createContext("/", exchange -> {
+            Headers headers = exchange.getRequestHeaders();
+            String id = headers.getFirst("webhook-id");
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(id == null ? 503 : 204, -1);
+            exchange.close();
+            if (id != null) {
+                delivery(id).complete(new Delivery(headers, body));
+            }
+        });
+        server.start();
+        started.add(() -> server.stop(0));
+        receiver = "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable part : started.reversed()) {
+            part.close();
+        }
+    }
+
+    @TestFactory
+    List<DynamicTest> isReadCompletely() throws Exception {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Release release : Release.all()) {
+            if (release.manifest().has("production")) {
+                for (JsonObject stored : objects(release.manifest().array("production"))) {
+                    ProductionService service = start(release, stored);
+                    for (JsonObject entry : objects(stored.array("entries"))) {
+                        tests.add(DynamicTest.dynamicTest(
+                                release + " " + stored.string("data") + ": " + entry.string("about"),
+                                () -> check(release, service, entry)));
+                    }
+                }
+            }
+        }
+        return tests;
+    }
+
+    private ProductionService start(Release release, JsonObject stored) throws Exception {
+        Path folder = Release.copy(release.folder().resolve("settings"), directory);
+        Path data = release.folder().resolve(stored.string("data"));
+        boolean sqlite = Files.isDirectory(data);
+        String place = sqlite ? Release.copy(data, directory).toString() : restore(data);
+        // Before this build migrates the tables, so that they are those of the release.
+        try (Connection accounts = sqlite ? DriverManager.getConnection("jdbc:sqlite:" + place + "/accounts.sqlite")
+                : DriverManager.getConnection(place + "?currentSchema=thalweg", "postgres", "")) {
+            makeCurrent(accounts, System.currentTimeMillis() - Long.parseLong(stored.string("written")));
+        }
+        for (JsonObject entry : objects(stored.array("entries"))) {
+            if (entry.has("import")) {
+                ProductionService.run(folder, "import", place,
+                        release.folder().resolve(entry.string("import")).toString(), "--as",
+                        entry.string("tenant") + "/" + entry.string("id"));
+            }
+        }
+        ProductionService service = new ProductionService(folder, sqlite ? "--data" : "--database", place);
+        started.add(service);
+        return service;
+    }
+
+    /** Returns the URL of a new database with the contents of a dump. */
+    private String restore(Path dump) throws IOException, SQLException {
+        EmbeddedPostgres server = EmbeddedPostgres.start();
+        started.add(server);
+        try (Connection connection = server.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(Files.readString(dump));
+        }
+        return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres";
+    }
+
+    /** Makes the result independent of today's date, and sends webhooks to this test. */
+    private void makeCurrent(Connection accounts, long ageMillis) throws SQLException {
+        try (Statement statement = accounts.createStatement()) {
+            for (Map.Entry<String, List<String>> table : TIMES.entrySet()) {
+                for (String column : table.getValue()) {
+                    statement.execute("UPDATE %s SET %s = %<s + %s".formatted(table.getKey(), column, ageMillis));
+                }
+            }
+            statement.execute("UPDATE account_webhook_delivery SET next_attempt = 1 WHERE next_attempt IS NOT NULL");
+            statement.execute("UPDATE account_webhook SET url = '" + receiver + "'");
+        }
+    }
+
+    private void check(Release release, ProductionService service, JsonObject entry) throws Exception {
+        JsonValue expected = entry.require("is");
+        JsonValue read = switch (entry.string("kind")) {
+            case "request" -> withMembersOf(expected, service.request(entry));
+            case "delivery" -> delivered(entry);
+            case "stored text" -> {
+                boolean online = JsonValue.of(true).equals(entry.get("online"));
+                yield StoredText.read(Release.copy(release.folder().resolve(entry.string("store")), directory), entry,
+                        online ? service.address() : receiver, online);
+            }
+            default -> ServiceDocuments.read(service.address(), entry);
+        };
+        assertThat(CanonicalJson.of(read)).as(entry.string("about")).isEqualTo(CanonicalJson.of(expected));
+    }
+
+    /** Removes the members that are not expected: later versions may add some to a response. */
+    private static JsonValue withMembersOf(JsonValue expected, JsonValue value) {
+        if (expected instanceof JsonObject members && value instanceof JsonObject object) {
+            JsonObject.Builder kept = JsonObject.builder();
+            IntStream.range(0, object.size()).mapToObj(object::name).filter(members::has)
+                    .forEach(name -> kept.put(name, withMembersOf(members.get(name), object.get(name))));
+            return kept.build();
+        }
+        if (expected instanceof JsonArray elements && value instanceof JsonArray array
+                && elements.size() == array.size()) {
+            return new JsonArray(IntStream.range(0, array.size())
+                    .mapToObj(i -> withMembersOf(elements.get(i), array.get(i))).toList());
+        }
+        return value;
+    }
+
+    /** Waits for an event that the release could not deliver, checks its signatures, and returns its body. */
+    private JsonValue delivered(JsonObject entry) throws Exception {
+        Delivery delivery = delivery(entry.string("event")).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        String signed = entry.string("event") + "." + delivery.headers().getFirst("webhook-timestamp") + "."
+                + delivery.body();
+        List<String> signatures = new ArrayList<>();
+        for (String secret : entry.array("secrets").strings()) {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(Base64.getDecoder().decode(secret.substring("whsec_".length())), "HmacSHA256"));
+            signatures.add(
+                    "v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8))));
+        }
+        assertThat(Stream.of(delivery.headers().getFirst("webhook-signature").split(" ")))
+                .containsExactlyInAnyOrderElementsOf(signatures);
+        return JsonValue.parse(delivery.body());
+    }
+
+    private CompletableFuture<Delivery> delivery(String event) {
+        return deliveries.computeIfAbsent(event, id -> new CompletableFuture<>());
+    }
+
+    private static List<JsonObject> objects(JsonArray array) {
+        return array.values().stream().map(JsonObject.class::cast).toList();
+    }
+}
