@@ -176,8 +176,10 @@ final class SessionPresence {
         left.remove(store.peer());
         snapshot.entries().values().forEach(keys -> keys.values().forEach(entry -> left.remove(entry.peer())));
         // Those who are still connecting send their entries again with later clocks.
-        snapshot.left().forEach((peer, clock) -> left.merge(peer, clock, Math::max));
-        return merge(new EphemeralState(snapshot.entries(), left));
+        List<EphemeralChange> changes = merge(snapshot);
+        // Separately, because the snapshot may already have as many tombstones as one state may have.
+        changes.addAll(merge(new EphemeralState(Map.of(), left)));
+        return changes;
     }
 
     private static boolean isRepeated(EphemeralChange change) {

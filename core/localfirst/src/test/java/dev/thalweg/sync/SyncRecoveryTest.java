@@ -6,6 +6,8 @@ import dev.thalweg.bytes.Base64;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
+import dev.thalweg.ephemeral.EphemeralLimits;
+import dev.thalweg.ephemeral.EphemeralState;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.Affinity;
 import dev.thalweg.eventgraph.TextChange;
@@ -23,7 +25,9 @@ import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.MemoryJournal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -257,6 +261,25 @@ class SyncRecoveryTest {
         ann.write("offline").showCursor();
         ann.start();
         assertThat(bob.cursors).doesNotContain(-1).endsWith(37);
+    }
+
+    @Test
+    void presenceWorksAfterManyOpeningsHaveLeft() {
+        Device ann = new Device("ann").start();
+        Device bob = new Device("bob").start();
+        bob.write("x").showCursor();
+        service.pass(500);
+        ann.session.stop();
+        bob.session.stop();
+        service.restart(service.journal);
+        Map<String, Integer> left = new HashMap<>();
+        for (int i = 0; i < EphemeralLimits.DEFAULT.maxPeers(); i++) {
+            left.put("opening" + i, 1);
+        }
+        service.hub.restoreDepartures(new EphemeralState(Map.of(), left));
+        new Device("cy").start().write("y").showCursor();
+        service.pass(500);
+        assertThat(ann.start().cursors).containsExactly(1, 2);
     }
 
     private long trafficOfKeystrokes(int openings) throws ProtocolException {
