@@ -10,7 +10,9 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
+import dev.thalweg.replication.JournalLimits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +43,30 @@ final class HubDocument {
      */
     static void open(Journal storage, String stream, HubSettings settings, Outcome<HubDocument> outcome) {
         SyncJournal.open(storage, stream, stream, settings.limits(), settings.check(), Outcome.then(outcome,
-                journal -> Deletions.read(storage, stream, journal.document(), Outcome.then(outcome, deletions -> outcome
-                        .succeeded(new HubDocument(journal, deletions, settings.limits().maxPull()))))));
+                journal -> reachSnapshot(storage, stream, journal.version(), outcome,
+                        () -> Deletions.read(storage, stream, journal.document(), Outcome.then(outcome, deletions -> {
+                            outcome.succeeded(new HubDocument(journal, deletions, settings.limits().maxPull()));
+                        })))));
+    }
+
+    /*
+     * A database may have lost records just before it stored the snapshot that contains them. Nothing could be appended
+     * after that snapshot, so empty records take their places. They are never read.
+     */
+    private static void reachSnapshot(Journal storage, String stream, int version, Outcome<?> outcome, Runnable then) {
+        if (version == 0) {
+            then.run();
+            return;
+        }
+        storage.extent(stream, Outcome.then(outcome, extent -> {
+            int missing = Math.min(version - extent.version(), JournalLimits.MAX_RECORDS);
+            if (missing <= 0 || extent.version() == 0) {
+                then.run();
+            } else {
+                storage.append(stream, extent.version(), Collections.nCopies(missing, new byte[0]),
+                        Outcome.then(outcome, padded -> then.run()));
+            }
+        }));
     }
 
     /** Returns descriptions of the records that could not be read. */

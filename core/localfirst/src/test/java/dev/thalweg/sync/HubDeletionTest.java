@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Deleting the document of a hub. */
+/** A hub whose document is deleted, or whose journal loses records. */
 class HubDeletionTest {
     private boolean deletes = true;
     private Runnable beforeSave = () -> {};
@@ -99,6 +99,20 @@ class HubDeletionTest {
             write(hub, "r" + i);
         }
         assertThat(HubFixture.state(HubFixture.open(journal)).versions()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotOfRecordsThatTheJournalHasJustLostCanBeContinued() {
+        beforeSave = () -> {
+            journal.delete("t/d", Outcome.ignored());
+            journal.append("t/d", 0, List.of(alice.encodeFrom(0)), Outcome.ignored());
+        };
+        for (int i = 0; i < HubFixture.LIMITS.maxRecords(); i++) {
+            write(hub, "r" + i);
+        }
+        HubFixture.write(alice, "s", 1);
+        HubFixture.sync(alice, hub);
+        assertThat(HubFixture.state(HubFixture.open(journal)).versions()).isEqualTo(alice.versionVector());
     }
 
     @Test
