@@ -43,6 +43,31 @@ final class Intervals {
         @Nullable
         State sequenced;
         final List<Change> pending = new ArrayList<>(0);
+        /* The result of the first `applied` pending changes, so that a new one does not repeat them all. */
+        private @Nullable State shown;
+        int applied;
+        /* Where the search for a pending change begins: they are resubmitted in order. */
+        int lastFound;
+
+        @Nullable
+        State shown() {
+            shown = applied == 0 ? sequenced : shown;
+            while (applied < pending.size()) {
+                shown = pending.get(applied++).applyTo(shown);
+            }
+            return shown;
+        }
+
+        /** Returns the index of a pending change that is about to be replaced or removed. */
+        @SuppressWarnings("ReferenceEquality") // Two pending edits can be equal.
+        int take(IntervalEdit edit) {
+            applied = 0;
+            lastFound %= pending.size();
+            while (pending.get(lastFound).edit() != edit) {
+                lastFound = (lastFound + 1) % pending.size();
+            }
+            return lastFound;
+        }
     }
 
     private final Positions positions;
@@ -60,13 +85,7 @@ final class Intervals {
     @Nullable
     SequenceInterval get(String label, String id) {
         Entry entry = collections.getOrDefault(label, Map.of()).get(id);
-        if (entry == null) {
-            return null;
-        }
-        State state = entry.sequenced;
-        for (Change change : entry.pending) {
-            state = change.applyTo(state);
-        }
+        State state = entry == null ? null : entry.shown();
         return state == null ? null
                 : new SequenceInterval(id, positions.unit(state.start().anchor()), state.start().side(),
                         positions.unit(state.end().anchor()), state.end().side(), state.properties());
@@ -116,6 +135,7 @@ final class Intervals {
         State old = entry.sequenced;
         State state = change.applyTo(old);
         entry.sequenced = state;
+        entry.applied = 0;
         if (old != null) {
             releaseUnless(old.start(), state == null ? null : state.start());
             releaseUnless(old.end(), state == null ? null : state.end());
@@ -128,8 +148,8 @@ final class Intervals {
 
     /** Removes a pending edit because it has been sequenced, rolled back or dropped. */
     void removePending(IntervalEdit edit) {
-        List<Change> pending = entry(edit).pending;
-        pending.remove(indexOf(pending, edit)).release();
+        Entry entry = entry(edit);
+        entry.pending.remove(entry.take(edit)).release();
         removeIfEmpty(edit);
     }
 
@@ -137,7 +157,7 @@ final class Intervals {
     @Nullable
     IntervalEdit resubmit(IntervalEdit edit, View view) {
         List<Change> pending = entry(edit).pending;
-        int index = indexOf(pending, edit);
+        int index = entry(edit).take(edit);
         Change change = pending.get(index);
         if (change.start() == null || change.end() == null) {
             return edit;
@@ -145,7 +165,6 @@ final class Intervals {
         int start = positions.nearestUnit(change.start().anchor(), view);
         int end = positions.nearestUnit(change.end().anchor(), view);
         if (start < 0 || end < 0) {
-            removePending(edit);
             return null;
         }
         IntervalEdit moved = new IntervalEdit(edit.kind(), edit.label(), edit.id(),
@@ -153,15 +172,6 @@ final class Intervals {
                 new IntervalEdit.Endpoint(end, change.end().side()), edit.properties());
         pending.set(index, resolve(moved, view, false)).release();
         return moved;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Two pending edits can be equal.
-    private static int indexOf(List<Change> pending, IntervalEdit edit) {
-        int index = 0;
-        while (pending.get(index).edit() != edit) {
-            index++;
-        }
-        return index;
     }
 
     private Change resolve(IntervalEdit edit, @Nullable View view, boolean slides) {

@@ -267,6 +267,12 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         tell(kernel.events.end(false));
     }
 
+    /** {@inheritDoc} Notifies listeners of the edits of a group that were applied before an invalid one. */
+    @Override
+    protected void closed(String reason) {
+        tell(kernel.events.end(false));
+    }
+
     void require(WriteOption option) {
         if (!kernel.options.contains(option)) {
             throw new IllegalStateException("this edit needs the write option " + option

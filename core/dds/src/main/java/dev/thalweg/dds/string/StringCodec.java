@@ -106,9 +106,14 @@ final class StringCodec {
         }
     }
 
+    /** Returns whether an operation is no group and has only absolute positions, like nearly all. */
+    static boolean simple(JsonObject operation) {
+        return !relative(operation) && !operation.has("ops");
+    }
+
     /** Returns whether an operation has positions that are relative to markers. */
     static boolean relative(JsonObject operation) {
-        return !operation.has("pos1") || !operation.has("pos2") && operation.has("relativePos2");
+        return !operation.has("pos1") || operation.has("relativePos2");
     }
 
     /**

@@ -46,7 +46,10 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
         if (object.get("type") instanceof JsonString type && type.value().equals("act")) {
             return new StringOperation(List.of(), IntervalEdit.read(object));
         }
-        List<JsonObject> members = new ArrayList<>(1);
+        if (StringCodec.simple(object)) {
+            return new StringOperation(List.of(StringCodec.read(object, id -> -1)), null);
+        }
+        List<JsonObject> members = new ArrayList<>();
         StringCodec.flatten(object, members);
         StringOperation operation = new StringOperation(new ArrayList<>(members.size()), null);
         for (int i = 0; i < members.size(); i++) {
@@ -200,9 +203,10 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
         }
         IntervalEdit interval = operation.interval;
         if (interval != null) {
-            SequenceInterval before = shown(interval);
             operation.interval = intervals.resubmit(interval, View.before(operation.stamps.get(0)));
             if (operation.interval == null) {
+                SequenceInterval before = shown(interval);
+                intervals.removePending(interval);
                 sequence.abandon(operation.stamps.get(0));
                 events.intervalChanged(interval.label(), before, shown(interval), false);
                 return null;

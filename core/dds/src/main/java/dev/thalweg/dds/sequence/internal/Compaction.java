@@ -60,11 +60,18 @@ final class Compaction {
                 markers.remove(run);
             } else {
                 forgetExpired(run);
-                leaf.set(kept++, run);
+                keep(leaf, kept++, run);
             }
         }
         leaf.truncate(kept);
-        leaf.grow(0, 0, -dropped, 0);
+        leaf.grow(0, 0, -dropped, null);
+    }
+
+    /* Avoids writing references that do not change, which is work for the garbage collector. */
+    private static void keep(Node leaf, int index, Run run) {
+        if (run.index != index) {
+            leaf.set(index, run);
+        }
     }
 
     private static boolean obsolete(Run run) {
@@ -84,7 +91,7 @@ final class Compaction {
     }
 
     private static void forgetExpired(Run run) {
-        if (run.insertion.expired) {
+        if (run.insertion != Stamp.OLD && run.insertion.expired) {
             run.insertion = Stamp.OLD;
         }
         if (run.annotations != null) {
@@ -106,20 +113,18 @@ final class Compaction {
             Run first = (Run) leaf.items[from];
             int length = first.length;
             int to = from + 1;
-            if (length < MAX_JOINED && plainText(first)) {
-                for (; to < leaf.count; to++) {
-                    Run next = (Run) leaf.items[to];
-                    if (length + next.length > MAX_JOINED || !plainText(next)
-                            || !first.properties.equals(next.properties)) {
-                        break;
-                    }
-                    length += next.length;
+            for (; to < leaf.count; to++) {
+                Run next = (Run) leaf.items[to];
+                if (length + next.length > MAX_JOINED || !plainText(first) || !plainText(next)
+                        || !first.properties.equals(next.properties)) {
+                    break;
                 }
+                length += next.length;
             }
             if (to > from + 1) {
                 join(leaf, from, to, length);
             }
-            leaf.set(kept++, first);
+            keep(leaf, kept++, first);
             from = to;
         }
         leaf.truncate(kept);

@@ -89,10 +89,9 @@ public final class History {
         List<Message> messages = new ArrayList<>();
         for (int i = 0; i < window.size(); i++) {
             Stamp stamp = window.get(i);
-            int reference = stamp.reference == Stamp.UNKNOWN ? stamp.sequenceNumber - 1
-                    : Math.max(stamp.reference, window.start);
-            List<SequenceEdit> edits = reference == stamp.reference ? stamp.sent()
-                    : Rewriting.in(new View(stamp.sender, reference, false, stamp.order), stamp);
+            int reference = Math.max(stamp.reference, window.start);
+            List<SequenceEdit> edits = reference == stamp.reference && !stamp.reconstructed ? stamp.sent()
+                    : Rewriting.in(new View(stamp.sender, reference, false, stamp.order), stamp, sequence.positions());
             for (SequenceEdit edit : edits) {
                 messages.add(new Message(edit, stamp.sender.clientId, reference, stamp.sequenceNumber));
             }
@@ -119,23 +118,21 @@ public final class History {
         for (int start = 0; start < units.length(); start += most) {
             Run run = new Run(units.content(), start, Math.min(most, units.length() - start), units.properties(),
                     Stamp.OLD);
-            int newest = 0;
             if (recent && insertion != null) {
                 run.insertion = stamp(units, insertion, run);
-                newest = insertion.sequenceNumber();
             }
             for (Author removal : removals) {
                 run.removals = new Link(stamp(new SequenceEdit.Remove(0, 0), removal, run), run.removals);
-                newest = Math.max(newest, removal.sequenceNumber());
             }
             sequence.markers.add(run);
-            sequence.tree.insertAfter(last, run, newest);
+            sequence.tree.insertAfter(last, run, null);
             last = run;
         }
     }
 
     private Stamp stamp(SequenceEdit edit, Author author, Run run) {
-        Stamp stamp = new Stamp(edit, Stamp.UNKNOWN);
+        Stamp stamp = new Stamp(edit, author.sequenceNumber() - 1);
+        stamp.reconstructed = true;
         stamp.sequenceNumber = author.sequenceNumber();
         stamp.sender = new Sender(author.clientId());
         stamp.order = edit instanceof SequenceEdit.Insert ? 0 : 1;
@@ -146,11 +143,38 @@ public final class History {
 
     /** Ends the loading of units. */
     public void finish() {
+        for (Stamp stamp : loaded) {
+            if (stamp.edit instanceof SequenceEdit.Insert) {
+                inferView(stamp);
+            }
+        }
         loaded.sort((one, other) -> one.sequenceNumber != other.sequenceNumber
                 ? one.sequenceNumber - other.sequenceNumber
                 : one.order - other.order);
         for (Stamp stamp : loaded) {
-            window.add(stamp, window.sender(stamp.sender.clientId), Stamp.UNKNOWN, stamp.sequenceNumber);
+            window.add(stamp, window.sender(stamp.sender.clientId), stamp.reference, stamp.sequenceNumber);
+            RunTree.update(stamp.get(0), stamp);
+            if (stamp.edit instanceof SequenceEdit.Insert) {
+                window.bar(stamp.reference + 1, stamp.sequenceNumber);
+            }
+        }
+    }
+
+    /*
+     * The author of an insertion saw the unit to its left, so it had neither received a removal of that unit nor made
+     * one. Summaries have the sequence number of the first removal only, which is the last of the list.
+     */
+    private static void inferView(Stamp insertion) {
+        Run left = RunTree.adjacent(insertion.get(0), false);
+        while (left != null && left.insertion.sequenceNumber > insertion.sequenceNumber) {
+            left = RunTree.adjacent(left, false);
+        }
+        for (Link link = left == null ? null : left.removals; link != null; link = link.next) {
+            Stamp removal = link.stamp;
+            insertion.reference = Math.min(insertion.reference, removal.reference);
+            if (link.next != null && removal.sender.clientId.equals(insertion.sender.clientId)) {
+                removal.sequenceNumber = Math.max(removal.sequenceNumber, insertion.sequenceNumber);
+            }
         }
     }
 

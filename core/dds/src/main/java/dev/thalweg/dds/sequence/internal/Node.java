@@ -20,6 +20,14 @@ final class Node extends Item {
             this.pending = view.pending;
             this.next = next;
         }
+
+        void changedBy(Stamp stamp) {
+            if (pending || stamp.sender == sender || stamp.sequenceNumber <= reference) {
+                reference = Stamp.PENDING;
+            } else if (stamp.sequenceNumber < nextSequenceNumber) {
+                nextSequenceNumber = stamp.sequenceNumber;
+            }
+        }
     }
 
     final boolean leaf;
@@ -37,8 +45,8 @@ final class Node extends Item {
     }
 
     /*
-     * A sender's view only moves forward, so a cached length stays valid until the subtree changes or the view passes
-     * one of its stamps. Each stamp therefore costs one path per sender, however far that sender is behind.
+     * A sender's view only moves forward, so a cached length stays valid until the sender edits the subtree or the view
+     * passes one of its stamps. Each stamp therefore costs one path per sender, however far it is behind.
      */
     @Override
     int lengthIn(View view) {
@@ -80,15 +88,26 @@ final class Node extends Item {
         view.nextOrder = outerOrder;
     }
 
-    /** Adds to the sums of this node and its ancestors. */
-    void grow(int moreShown, int moreLive, int moreSequenced, int sequenceNumber) {
+    /**
+     * Adds to the sums of this node and its ancestors.
+     *
+     * @param cause the newest sequenced edit or a pending one, if that is the only reason for the change
+     */
+    void grow(int moreShown, int moreLive, int moreSequenced, @Nullable Stamp cause) {
+        int sequenceNumber = cause == null || cause.pending() ? 0 : cause.sequenceNumber;
         for (Node node = this; node != null; node = node.parent) {
             node.shown += moreShown;
             node.live += moreLive;
             node.sequenced += moreSequenced;
-            node.cache = null;
             if (sequenceNumber > node.newest) {
                 node.newest = sequenceNumber;
+            }
+            if (cause == null) {
+                node.cache = null;
+            } else {
+                for (CachedLength cached = node.cache; cached != null; cached = cached.next) {
+                    cached.changedBy(cause);
+                }
             }
         }
     }

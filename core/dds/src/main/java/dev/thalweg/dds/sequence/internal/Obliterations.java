@@ -6,7 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The ranges of the obliterates that are pending or in the window. They also remove what is inserted concurrently. */
 final class Obliterations {
-    private record Range(Stamp stamp, Anchor first, Anchor last) {
+    /**
+     * The first and last unit of an obliterate.
+     *
+     * @param exactBefore the obliterate can be expressed exactly in the states before this sequence number
+     */
+    record Range(Stamp stamp, Anchor first, Anchor last, int exactBefore) {
         boolean encloses(Run run) {
             return first.run != null && last.run != null && RunTree.compare(first.run, run) < 0
                     && RunTree.compare(run, last.run) < 0;
@@ -30,33 +35,20 @@ final class Obliterations {
     }
 
     /** Sets the range of a stamp. */
-    void put(Stamp stamp, boolean isSequenced, Anchor first, Anchor last) {
+    void put(Stamp stamp, boolean isSequenced, Anchor first, Anchor last, int exactBefore) {
         remove(stamp);
-        (isSequenced ? sequenced : pending).add(new Range(stamp, first, last));
+        stamp.range = new Range(stamp, first, last, exactBefore);
+        (isSequenced ? sequenced : pending).add(stamp.range);
     }
 
-    /** Removes the pending range of a stamp, if it has one. */
+    /** Removes the range of a pending stamp, if it has one. */
     void remove(Stamp stamp) {
-        int index = indexOf(stamp);
-        if (index >= 0) {
-            pending.remove(index).release();
+        Range range = stamp.range;
+        if (range != null) {
+            pending.remove(range);
+            range.release();
+            stamp.range = null;
         }
-    }
-
-    /** Returns the first or last unit of a pending obliterate, or null if it has been dropped. */
-    @Nullable
-    Anchor end(Stamp stamp, boolean first) {
-        int index = indexOf(stamp);
-        return index < 0 ? null : first ? pending.get(index).first() : pending.get(index).last();
-    }
-
-    private int indexOf(Stamp stamp) {
-        for (int i = 0; i < pending.size(); i++) {
-            if (pending.get(i).stamp() == stamp) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Returns the sequenced obliterates around a run that its sender had not seen, the newest first. */

@@ -20,7 +20,7 @@ public final class Positions {
 
     /** Visits the shown units of a valid range in order. */
     public void forEach(int start, int end, Visitor visitor) {
-        Run run = start < end ? sequence.tree.findShown(start) : null;
+        Run run = start < end ? sequence.tree.find(start, null) : null;
         int from = sequence.tree.foundOffset;
         int rest = end - start;
         while (run != null) {
@@ -34,7 +34,8 @@ public final class Positions {
 
     /** Returns whether the insertion of a shown unit has not been sequenced yet. */
     public boolean pending(int position) {
-        return sequence.tree.findShown(position).pending();
+        Run run = sequence.tree.find(position, null);
+        return run != null && run.pending();
     }
 
     /** Returns the position of the first marker with an id in a view, or for null among the shown; -1 without one. */
@@ -152,7 +153,7 @@ public final class Positions {
         if (reference < window.expiredAt) {
             return null;
         }
-        Sender sender = window.sender(clientId);
+        Sender sender = window.senderWithEdits(clientId);
         int index = window.size();
         while (edits > 0 && index > 0 && window.get(index - 1).sequenceNumber > reference) {
             index--;

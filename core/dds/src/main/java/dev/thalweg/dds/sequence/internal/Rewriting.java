@@ -21,11 +21,16 @@ final class Rewriting {
                 moveBeforeTombstones(sequence.tree, stamp, view);
             }
         }
-        return in(view, stamp);
+        return in(view, stamp, sequence.positions());
     }
 
-    /** Returns the edits that insert, remove or annotate the runs of a stamp in a view without that stamp. */
-    static List<SequenceEdit> in(View view, Stamp stamp) {
+    /** Returns the edits that have the effect of a stamp in a view without it. */
+    static List<SequenceEdit> in(View view, Stamp stamp, Positions positions) {
+        Obliterations.Range range = stamp.range;
+        if (range != null && stamp.sent().get(0) instanceof SequenceEdit.Obliterate sent) {
+            return List.of(new SequenceEdit.Obliterate(positions.inDirection(range.first(), view),
+                    positions.inDirection(range.last(), view), sent.withFirst(), sent.withLast(), sent.sided()));
+        }
         if (stamp.edit instanceof SequenceEdit.Insert insert) {
             return stamp.size() == 0 ? List.of()
                     : List.of(new SequenceEdit.Insert(RunTree.before(stamp.get(0), view), insert.content(),
@@ -79,7 +84,7 @@ final class Rewriting {
             Run moved = runs.get(i);
             if (moved.insertion.order >= stamp.order) {
                 tree.remove(moved);
-                tree.insertAfter(left, moved, moved.removedAt() == Stamp.PENDING ? 0 : moved.removedAt());
+                tree.insertAfter(left, moved, moved.insertion);
             }
         }
     }
@@ -87,15 +92,14 @@ final class Rewriting {
     /* An end that is gone moves inwards. */
     private static List<SequenceEdit> obliterate(Sequence sequence, Stamp stamp, SequenceEdit.Obliterate original,
             View view) {
-        Anchor firstUnit = sequence.obliterations.end(stamp, true);
-        Anchor lastUnit = sequence.obliterations.end(stamp, false);
-        if (firstUnit == null || lastUnit == null) {
+        Obliterations.Range range = stamp.range;
+        if (range == null) {
             return List.of();
         }
         SequenceEdit.Obliterate sent = (SequenceEdit.Obliterate) stamp.sent().get(0);
         Positions positions = sequence.positions();
-        int first = positions.inDirection(firstUnit, view);
-        int last = positions.inDirection(lastUnit, view);
+        int first = positions.inDirection(range.first(), view);
+        int last = positions.inDirection(range.last(), view);
         boolean withFirst = sent.withFirst() || stamped(sequence, stamp, first, view);
         boolean withLast = sent.withLast() || stamped(sequence, stamp, last, view);
         if (first < 0 || first > last || first == last && !(withFirst && withLast)) {
@@ -103,7 +107,7 @@ final class Rewriting {
             return List.of();
         }
         sequence.obliterations.put(stamp, false, positions.anchor(first, view, true, false),
-                positions.anchor(last, view, false, false));
+                positions.anchor(last, view, false, false), Stamp.PENDING);
         return List.of(new SequenceEdit.Obliterate(first, last, withFirst, withLast, original.sided()));
     }
 

@@ -19,6 +19,7 @@ public final class Run extends Item {
     /** The annotations in the window and the pending ones. The newest pending one comes before the others. */
     @Nullable
     Link annotations;
+    int pendingAnnotations;
     /** The properties at the start of the window. */
     JsonObject oldProperties;
     JsonObject sequencedProperties;
@@ -109,6 +110,7 @@ public final class Run extends Item {
         length = offset;
         rest.removals = removals;
         rest.annotations = annotations;
+        rest.pendingAnnotations = pendingAnnotations;
         rest.oldProperties = oldProperties;
         rest.sequencedProperties = sequencedProperties;
         rest.tags = tags;

@@ -14,26 +14,6 @@ final class RunTree {
         root = new Node(true, capacity);
     }
 
-    /** Returns the run with a shown unit, and sets {@link #foundOffset}. The position must exist. */
-    Run findShown(int position) {
-        int rest = position;
-        Node node = root;
-        while (true) {
-            Item[] items = node.items;
-            int i = 0;
-            Item item = items[0];
-            while (rest >= item.shown) {
-                rest -= item.shown;
-                item = items[++i];
-            }
-            if (node.leaf) {
-                foundOffset = rest;
-                return (Run) item;
-            }
-            node = (Node) item;
-        }
-    }
-
     /**
      * Returns the run with a unit of a view, or null if there is none, and sets {@link #foundOffset}.
      *
@@ -41,29 +21,33 @@ final class RunTree {
      */
     @Nullable
     Run find(int position, @Nullable View view) {
-        if (position < 0) {
+        Node node = root;
+        int length = view == null ? node.shown : node.lengthIn(view);
+        if (position < 0 || position >= length) {
             return null;
         }
-        if (view == null) {
-            return position < root.shown ? findShown(position) : null;
-        }
-        int rest = position;
-        Node node = root;
+        int offset = position;
         while (true) {
-            Item found = null;
-            for (int i = 0; i < node.count; i++) {
-                int length = node.items[i].lengthIn(view);
+            // In a long sequence, most of the time goes into loading items from memory, so start at the nearer end.
+            boolean forward = offset <= length >> 1;
+            int step = forward ? 1 : -1;
+            int rest = forward ? offset : length - 1 - offset;
+            Item[] items = node.items;
+            Item item;
+            for (int i = forward ? 0 : node.count - 1;; i += step) {
+                item = items[i];
+                length = view == null ? item.shown : item.lengthIn(view);
                 if (rest < length) {
-                    found = node.items[i];
                     break;
                 }
                 rest -= length;
             }
-            if (found == null || node.leaf) {
-                foundOffset = rest;
-                return (Run) found;
+            offset = forward ? rest : length - 1 - rest;
+            if (node.leaf) {
+                foundOffset = offset;
+                return (Run) item;
             }
-            node = (Node) found;
+            node = (Node) item;
         }
     }
 
@@ -73,8 +57,15 @@ final class RunTree {
         Item item = run;
         for (Node node = run.parent; node != null; node = node.parent) {
             Item[] items = node.items;
-            for (int i = item.index - 1; i >= 0; i--) {
-                units += items[i].shown;
+            if (item.index <= node.count >> 1) {
+                for (int i = item.index - 1; i >= 0; i--) {
+                    units += items[i].shown;
+                }
+            } else {
+                units += node.shown;
+                for (int i = item.index; i < node.count; i++) {
+                    units -= items[i].shown;
+                }
             }
             item = node;
         }
@@ -160,8 +151,8 @@ final class RunTree {
         return one.index - other.index;
     }
 
-    /** Inserts a run behind another one, or at the start for null. */
-    void insertAfter(@Nullable Run left, Run run, int sequenceNumber) {
+    /** Inserts a run behind another one, or at the start for null. For the cause, see {@link Node#grow}. */
+    void insertAfter(@Nullable Run left, Run run, @Nullable Stamp cause) {
         run.recount();
         Node leaf = root;
         if (left != null) {
@@ -171,13 +162,12 @@ final class RunTree {
             leaf = (Node) leaf.items[0];
         }
         add(leaf, left == null ? 0 : left.index + 1, run);
-        parent(run).grow(run.shown, run.live, run.sequenced, sequenceNumber);
+        parent(run).grow(run.shown, run.live, run.sequenced, cause);
     }
 
     /** Inserts a run before another one, or at the end for null. */
-    void insertBefore(@Nullable Run right, Run run, int sequenceNumber) {
-        insertAfter(right != null ? adjacent(right, false) : root.count == 0 ? null : edge(root, false), run,
-                sequenceNumber);
+    void insertBefore(@Nullable Run right, Run run, @Nullable Stamp cause) {
+        insertAfter(right != null ? adjacent(right, false) : root.count == 0 ? null : edge(root, false), run, cause);
     }
 
     /** Splits a run at an offset inside it and returns the second part. */
@@ -193,17 +183,17 @@ final class RunTree {
     }
 
     /** Updates the sums after the stamps of a run have changed. */
-    static void update(Run run, int sequenceNumber) {
+    static void update(Run run, @Nullable Stamp cause) {
         int shown = run.shown;
         int live = run.live;
         int sequenced = run.sequenced;
         run.recount();
-        parent(run).grow(run.shown - shown, run.live - live, run.sequenced - sequenced, sequenceNumber);
+        parent(run).grow(run.shown - shown, run.live - live, run.sequenced - sequenced, cause);
     }
 
     void remove(Run run) {
         Node leaf = parent(run);
-        leaf.grow(-run.shown, -run.live, -run.sequenced, 0);
+        leaf.grow(-run.shown, -run.live, -run.sequenced, null);
         unlink(run);
         rebalance(leaf);
     }

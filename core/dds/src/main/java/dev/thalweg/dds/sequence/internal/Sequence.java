@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Sequence {
     /** The usual size of the tree's nodes. */
-    public static final int NODE_CAPACITY = 32;
+    public static final int NODE_CAPACITY = 16;
 
     /* Compaction waits for this much garbage, because it costs about the same for one edit in a leaf as for many. */
     private static final int MAX_GARBAGE = 64;
@@ -37,7 +37,6 @@ public final class Sequence {
     private final SequenceObserver observer;
     private final Positions positions = new Positions(this);
     private final List<Run> selection = new ArrayList<>();
-    private int pendingAnnotations;
 
     /** Creates an empty sequence whose tree has nodes of a given size, at least 4. Tests use small ones. */
     public Sequence(SequenceObserver observer, int nodeCapacity) {
@@ -58,7 +57,7 @@ public final class Sequence {
 
     /** Returns the view in which an operation was made. */
     public View view(String clientId, int reference) {
-        return new View(window.sender(clientId), reference, false, Integer.MAX_VALUE);
+        return new View(window.senderWithEdits(clientId), reference, false, Integer.MAX_VALUE);
     }
 
     /**
@@ -76,13 +75,12 @@ public final class Sequence {
         if (edit instanceof SequenceEdit.Insert insert) {
             Run left = unitBefore(insert.position(), null);
             Run run = newRun(insert, stamp);
-            tree.insertAfter(left, run, 0);
+            tree.insertAfter(left, run, stamp);
             observer.inserted(insert.position(), run);
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
         } else if (edit != null) {
-            pendingAnnotations += edit instanceof SequenceEdit.Annotate ? 1 : 0;
             select(edit, null, stamp);
             for (int i = 0; i < selection.size(); i++) {
                 Run run = selection.get(i);
@@ -110,12 +108,12 @@ public final class Sequence {
             Run left = unitBefore(insert.position(), view);
             window.add(stamp, sender, reference, sequenceNumber);
             Run run = newRun(insert, stamp);
-            place(run, left, sequenceNumber);
-            keepLeftNeighbour(left, sequenceNumber);
+            place(run, left);
+            window.keep(left, sequenceNumber);
             if (!obliterations.isEmpty()) {
                 obliterateInserted(run, stamp);
                 obliterations.pendingAround(run, Integer.MAX_VALUE).forEach(around -> link(run, around));
-                RunTree.update(run, sequenceNumber);
+                RunTree.update(run, stamp);
             }
             if (run.shown > 0) {
                 observer.inserted(RunTree.shownBefore(run), run);
@@ -157,6 +155,7 @@ public final class Sequence {
             return;
         }
         obliterations.remove(stamp);
+        stamp.reference = reference;
         for (SequenceEdit edit : stamp.sent()) {
             select(edit, view, stamp);
         }
@@ -176,7 +175,6 @@ public final class Sequence {
         for (int i = 0; i < selection.size(); i++) {
             confirm(selection.get(i), stamp);
         }
-        pendingAnnotations -= stamp.edit instanceof SequenceEdit.Annotate ? 1 : 0;
         finishSelection(stamp);
     }
 
@@ -187,8 +185,9 @@ public final class Sequence {
             stamp.add(run);
             if (stamp.edit instanceof SequenceEdit.Annotate annotate) {
                 run.sequencedProperties = Properties.apply(run.sequencedProperties, annotate);
+                run.pendingAnnotations--;
             } else {
-                RunTree.update(run, stamp.sequenceNumber);
+                RunTree.update(run, stamp);
             }
         }
         run.mark = 0;
@@ -196,7 +195,7 @@ public final class Sequence {
 
     private void acknowledgeInsertion(Stamp stamp, @Nullable Run left, int reference, int sequenceNumber) {
         window.add(stamp, self, reference, sequenceNumber);
-        keepLeftNeighbour(left, sequenceNumber);
+        window.keep(left, sequenceNumber);
         if (stamp.size() == 1) {
             confirmInserted(stamp.get(0), left, stamp);
             return;
@@ -214,7 +213,7 @@ public final class Sequence {
                 observer.removed(RunTree.shownBefore(run), run.length);
             }
             tree.remove(run);
-            place(run, left, stamp.sequenceNumber);
+            place(run, left);
             if (run.shown > 0) {
                 observer.inserted(RunTree.shownBefore(run), run);
             }
@@ -225,7 +224,7 @@ public final class Sequence {
             run.removedByOthers = false;
             obliterateInserted(run, stamp);
         }
-        refresh(run, stamp.sequenceNumber);
+        refresh(run, stamp);
     }
 
     /** Removes this client's newest pending edit. */
@@ -236,7 +235,6 @@ public final class Sequence {
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         revoke(stamp);
-        pendingAnnotations -= stamp.edit instanceof SequenceEdit.Annotate ? 1 : 0;
     }
 
     /** Returns the edits that replace a pending one after a reconnect. Called for all of them, oldest first. */
@@ -342,22 +340,14 @@ public final class Sequence {
     }
 
     /* Pending insertions behind the left neighbour will be sequenced later, and so stay before the run. */
-    private void place(Run run, @Nullable Run left, int sequenceNumber) {
+    private void place(Run run, @Nullable Run left) {
         if (pending.isEmpty()) {
-            tree.insertAfter(left, run, sequenceNumber);
-        } else if (left != null) {
-            tree.insertBefore(RunTree.nearest(left, Item.SEQUENCED, true), run, sequenceNumber);
-        } else {
-            tree.insertBefore(tree.root.sequenced == 0 ? null : RunTree.edge(tree.root, Item.SEQUENCED, true), run,
-                    sequenceNumber);
+            tree.insertAfter(left, run, run.insertion);
+            return;
         }
-    }
-
-    /* In a state without the left neighbour, no position describes the place of the insertion among tombstones. */
-    private void keepLeftNeighbour(@Nullable Run left, int sequenceNumber) {
-        if (left != null && left.live == 0) {
-            window.bar(left.removedAt(), sequenceNumber);
-        }
+        Run right = left != null ? RunTree.nearest(left, Item.SEQUENCED, true)
+                : tree.root.sequenced > 0 ? RunTree.edge(tree.root, Item.SEQUENCED, true) : null;
+        tree.insertBefore(right, run, run.insertion);
     }
 
     /* Only the client that has obliterated a range last can insert there without knowing the other obliterates. */
@@ -418,14 +408,20 @@ public final class Sequence {
         Run first = require(edit.first(), view);
         Run last = require(edit.last(), view);
         Run run = edit.first() <= edit.last() ? first : null;
+        int exactBefore = Math.min(first.removedAt(), last.removedAt());
         for (; run != null; run = run == last ? null : RunTree.adjacent(run, true)) {
-            if ((run != first || edit.withFirst()) && (run != last || edit.withLast())
-                    && obliterates(run, view, stamp)) {
+            if (run == first && !edit.withFirst() || run == last && !edit.withLast()) {
+                continue;
+            }
+            if (obliterates(run, view, stamp)) {
                 selection.add(run);
+            } else if (run.insertion.sequenceNumber > stamp.reference) {
+                // A later view would contain this tombstone, and obliterate it.
+                exactBefore = Math.min(exactBefore, run.insertion.sequenceNumber);
             }
         }
         obliterations.put(stamp, view != null, positions.anchor(edit.first(), view, true, false),
-                positions.anchor(edit.last(), view, false, false));
+                positions.anchor(edit.last(), view, false, false), exactBefore);
     }
 
     private boolean obliterates(Run run, @Nullable View view, Stamp stamp) {
@@ -440,8 +436,8 @@ public final class Sequence {
     }
 
     private void finishSelection(Stamp stamp) {
-        if (stamp.edit instanceof SequenceEdit.Obliterate && stamp.sentCount() > 0) {
-            window.bar(stamp.reference + 1, stamp.sequenceNumber);
+        if (stamp.range != null) {
+            window.bar(stamp.range.exactBefore(), stamp.sequenceNumber);
         }
         for (int i = 0; i < selection.size(); i++) {
             Run run = selection.get(i);
@@ -460,33 +456,37 @@ public final class Sequence {
     private void stamp(Run run, Stamp stamp) {
         if (!(stamp.edit instanceof SequenceEdit.Annotate annotate)) {
             link(run, stamp);
-            refresh(run, stamp.pending() ? 0 : stamp.sequenceNumber);
+            refresh(run, stamp);
             return;
         }
         run.annotations = new Link(stamp, run.annotations);
         stamp.add(run);
         if (stamp.pending()) {
+            run.pendingAnnotations++;
             show(run, Properties.apply(run.properties, annotate));
         } else {
             run.sequencedProperties = Properties.apply(run.sequencedProperties, annotate);
-            show(run, pendingAnnotations == 0 ? run.sequencedProperties : withPending(run));
+            show(run, withPending(run));
         }
     }
 
     private void unstamp(Run run, Stamp stamp) {
         if (stamp.edit instanceof SequenceEdit.Annotate) {
             run.annotations = Link.filter(run.annotations, other -> other != stamp);
+            run.pendingAnnotations--;
             show(run, withPending(run));
         } else {
             run.removals = Link.filter(run.removals, other -> other != stamp);
-            refresh(run, 0);
+            refresh(run, stamp);
         }
     }
 
     private static JsonObject withPending(Run run) {
         Link oldestFirst = null;
-        for (Link link = run.annotations; link != null; link = link.next) {
+        int missing = run.pendingAnnotations;
+        for (Link link = run.annotations; link != null && missing > 0; link = link.next) {
             if (link.stamp.pending()) {
+                missing--;
                 oldestFirst = new Link(link.stamp, oldestFirst);
             }
         }
@@ -507,9 +507,9 @@ public final class Sequence {
         }
     }
 
-    private void refresh(Run run, int sequenceNumber) {
+    private void refresh(Run run, Stamp cause) {
         int shown = run.shown;
-        RunTree.update(run, sequenceNumber);
+        RunTree.update(run, cause);
         if (run.shown > shown) {
             observer.inserted(RunTree.shownBefore(run), run);
         } else if (run.shown < shown) {

@@ -9,8 +9,6 @@ public final class Stamp extends RunSet {
     static final int PENDING = Integer.MAX_VALUE;
     /** The order of pending edits begins here, behind that of all sequenced ones. */
     static final int FIRST_PENDING = 1 << 30;
-    /** The reference sequence number of an edit of which a summary has only the effect. */
-    static final int UNKNOWN = -1;
     static final Sender NOBODY = new Sender("");
     /** Stands for all edits before the window. */
     static final Stamp OLD = new Stamp(null, 0);
@@ -25,6 +23,10 @@ public final class Stamp extends RunSet {
     /** What was sent in its place after a reconnect: any number of edits that do not affect each other's positions. */
     @Nullable
     List<SequenceEdit> rewritten;
+    /** The ends of an obliterate. */
+    Obliterations.@Nullable Range range;
+    /** Whether a summary had only the effect of the edit, so that its positions must be computed. */
+    boolean reconstructed;
     int sequenceNumber = PENDING;
     int reference;
     /** Increases with each edit. The edits of a batch have the same sequence number. */

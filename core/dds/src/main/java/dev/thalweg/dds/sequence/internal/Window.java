@@ -18,7 +18,6 @@ final class Window {
     private final List<Stamp> stamps = new ArrayList<>();
     private final ArrayDeque<Barrier> barriers = new ArrayDeque<>();
     private final Map<String, Sender> senders = new HashMap<>();
-    private Sender lastSender = Stamp.NOBODY;
     /* The stamps before `head` have expired. Those from there to `due` are before the start, and expire next. */
     private int head;
     private int due;
@@ -33,11 +32,14 @@ final class Window {
 
     /** Returns the sender with a client id. It is forgotten unless it has or gets a stamp. */
     Sender sender(String clientId) {
-        if (lastSender.stamps == 0 || !lastSender.clientId.equals(clientId)) {
-            Sender known = senders.get(clientId);
-            lastSender = known == null ? new Sender(clientId) : known;
-        }
-        return lastSender;
+        Sender known = senders.get(clientId);
+        return known == null ? new Sender(clientId) : known;
+    }
+
+    /** Returns the sender with a client id if it has stamps in the window. Otherwise its view is that of anybody. */
+    @Nullable
+    Sender senderWithEdits(String clientId) {
+        return senders.get(clientId);
     }
 
     void add(Stamp stamp, Sender sender, int reference, int sequenceNumber) {
@@ -73,6 +75,16 @@ final class Window {
             lowest = Math.min(lowest, barriers.removeLast().from());
         }
         barriers.addLast(new Barrier(lowest, to));
+    }
+
+    /**
+     * Keeps a unit to which the newest edit refers for as long as the edit is in the window. Without the unit, no
+     * position would describe the place among tombstones.
+     */
+    void keep(@Nullable Run unit, int sequenceNumber) {
+        if (unit != null && unit.live == 0) {
+            bar(unit.removedAt(), sequenceNumber);
+        }
     }
 
     /**
