@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -56,16 +57,56 @@ class ClusterTest {
             cluster.nodes.get(0).awaitReady();
             // As in an upgrade.
             for (TestCluster.Node node : cluster.nodes.subList(1, 3)) {
-                load.mark();
-                assertThat(node.process().terminate()).isEqualTo(143);
-                await().atMost(LIMIT).until(load::recovered);
-                node.launch();
-                node.awaitReady();
+                replace(node, null, load);
             }
             everyoneWrites(texts, "c");
             assertThat(cluster.members()).containsOnly(3);
             load.finish(cluster.database);
         }
+    }
+
+    /** Needs the jar of a release without encryption. */
+    @Test
+    @EnabledIfSystemProperty(named = "thalweg.cluster.released", matches = ".+")
+    void isEncryptedWhenAllNodesHaveBeenUpgradedAndStopped() throws Exception {
+        String released = System.getProperty("thalweg.cluster.released");
+        String warning = "neither authenticated nor encrypted";
+        try (TestCluster cluster = TestCluster.withDefaults(3, released);
+                ClusterLoad load = new ClusterLoad(cluster.balancers(), "plan", 3)) {
+            List<SharedDocument<RichText>> texts = new ArrayList<>();
+            for (ThalwegClient client : load.clients()) {
+                texts.add(client.openText("notes").get(60, TimeUnit.SECONDS));
+            }
+            edit(load, 200);
+            replace(cluster.nodes.get(0), null, load);
+            // The database has the new tables now.
+            replace(cluster.nodes.get(1), released, load);
+            everyoneWrites(texts, "a");
+            replace(cluster.nodes.get(1), null, load);
+            replace(cluster.nodes.get(2), null, load);
+            everyoneWrites(texts, "b");
+            assertThat(cluster.members()).containsOnly(3);
+            assertThat(cluster.nodes).allMatch(node -> node.process().log().contains(warning));
+            load.mark();
+            // They leave their rows behind.
+            cluster.nodes.forEach(node -> node.process().kill());
+            for (TestCluster.Node node : cluster.nodes) {
+                node.launch();
+            }
+            cluster.nodes.forEach(TestCluster.Node::awaitReady);
+            await().atMost(LIMIT).until(load::recovered);
+            everyoneWrites(texts, "c");
+            assertThat(cluster.nodes).noneMatch(node -> node.process().log().contains(warning));
+            load.finish(cluster.database);
+        }
+    }
+
+    private static void replace(TestCluster.Node node, @Nullable String jar, ClusterLoad load) throws Exception {
+        load.mark();
+        assertThat(node.process().terminate()).isEqualTo(143);
+        await().atMost(LIMIT).until(load::recovered);
+        node.launch(jar);
+        node.awaitReady();
     }
 
     /** {@code ./dev cluster} */
@@ -77,7 +118,7 @@ class ClusterTest {
         Random random = new Random(Long.getLong("thalweg.fuzz.seed", 1));
         Files.createDirectories(OUTCOMES.getParent());
         List<String> outcomes = new ArrayList<>();
-        try (TestCluster cluster = new TestCluster(3);
+        try (TestCluster cluster = TestCluster.withDefaults(3, null);
                 ClusterLoad load = new ClusterLoad(cluster.balancers(), "plan", 12)) {
             edit(load, 20_000);
             for (int round = 0; round < rounds; round++) {

@@ -61,6 +61,10 @@ class SettingsPageTest {
         all.put("no-console", List.of("off", "the first start leads to the console"));
         all.put("cluster", List.of("none", "a single service needs no address for others"));
         all.put("cluster-node", List.of("those in the database", "the nodes share it in any case"));
+        all.put("cluster-listen", List.of("that of `cluster`", "most networks do not translate addresses"));
+        all.put("cluster-heartbeat-pause", List.of("1500", "three heartbeats can be missing"));
+        all.put("cluster-stable-time",
+                List.of("2000", "clients wait for it, and removing a node by mistake loses no edits"));
         all.put("config", List.of("none", "a file in the current folder could be there by accident"));
         all.put("database", List.of("none", "a folder needs no other program"));
         all.put("database-login", List.of("none", "the variables are sufficient"));

@@ -29,7 +29,7 @@ class StockClientsTest {
         Random random = new Random(Long.getLong("thalweg.fuzz.seed", 1));
         Files.createDirectories(OUTCOMES.getParent());
         List<String> outcomes = new ArrayList<>();
-        try (TestCluster cluster = new TestCluster(3);
+        try (TestCluster cluster = TestCluster.withDefaults(3, null);
                 ChildProcess clients = ProcessCommand
                         .of("node", "failover.mjs", cluster.balancers().get(0), cluster.balancers().get(1))
                         .folder(PROGRAMS).limit(Duration.ofMinutes(3)).startPiped()) {

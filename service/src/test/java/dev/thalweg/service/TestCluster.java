@@ -3,6 +3,7 @@ package dev.thalweg.service;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,6 +29,7 @@ final class TestCluster implements AutoCloseable {
         final int metrics = ChildProcess.freePort();
         private final InetAddress host;
         private final List<String> options = new ArrayList<>();
+        private final List<String> settings = new ArrayList<>();
         private final int internal;
         private final @Nullable NodeRelay relay;
         private ChildProcess process;
@@ -39,22 +41,34 @@ final class TestCluster implements AutoCloseable {
             relay = relayed ? new NodeRelay(host, listening) : null;
             internal = relay == null ? listening : relay.port();
             if (relayed) {
-                options.add("-Dpekko.remote.artery.bind.port=" + listening);
+                settings.addAll(List.of("--cluster-listen", host.getHostAddress() + ":" + listening));
                 options.add("-Dpekko.remote.artery.advanced.tcp.outbound-client-hostname=" + host.getHostAddress());
             }
         }
 
         void launch() throws IOException {
+            launch(null);
+        }
+
+        /** @param jar of another release, or null for the current classes */
+        void launch(@Nullable String jar) throws IOException {
             List<String> arguments = new ArrayList<>(
                     List.of("--port", "" + port, "--database", database.url(), "--cluster", address(this)));
             // The first node reads the others from the database.
             if (this != nodes.get(0)) {
                 nodes.forEach(node -> arguments.addAll(List.of("--cluster-node", address(node))));
             }
-            process = ServiceProcess.command(
-                    Map.of("THALWEG_DATABASE_USER", database.user(), "THALWEG_METRICS", "127.0.0.1:" + metrics,
-                            "JDK_JAVA_OPTIONS", String.join(" ", options)),
-                    arguments.toArray(new String[0])).limit(START).start();
+            arguments.addAll(settings);
+            Map<String, String> environment = Map.of("THALWEG_DATABASE_USER", database.user(), "THALWEG_METRICS",
+                    "127.0.0.1:" + metrics, "JDK_JAVA_OPTIONS", String.join(" ", options));
+            if (patient) {
+                arguments.addAll(List.of("--cluster-heartbeat-pause", "3000", "--cluster-stable-time", "5000"));
+            }
+            if (jar != null) {
+                arguments.addAll(0, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-jar", jar));
+            }
+            process = (jar == null ? ServiceProcess.command(environment, arguments.toArray(new String[0]))
+                    : ProcessCommand.java(arguments).environment(environment)).limit(START).start();
         }
 
         void awaitReady() {
@@ -86,23 +100,36 @@ final class TestCluster implements AutoCloseable {
     final PostgresSettings database = TestDatabase.create();
     final List<Node> nodes = new ArrayList<>();
     private final List<Balancer> balancers = new ArrayList<>();
+    /* Whether failures are detected later, so that a busy machine does not cause any. */
+    private final boolean patient;
 
     /** Starts a cluster and waits until all nodes have joined. */
     TestCluster(int count) throws IOException, SQLException {
-        this(count, false);
+        this(count, false, true, null);
+    }
+
+    /**
+     * Starts a cluster that detects failures in the default times.
+     *
+     * @param jar of another release, or null for the current classes
+     */
+    static TestCluster withDefaults(int count, @Nullable String jar) throws IOException, SQLException {
+        return new TestCluster(count, false, false, jar);
     }
 
     /** Starts a cluster whose nodes can be isolated. */
     static TestCluster withRelays(int count) throws IOException, SQLException {
-        return new TestCluster(count, true);
+        return new TestCluster(count, true, true, null);
     }
 
-    private TestCluster(int count, boolean relayed) throws IOException, SQLException {
+    private TestCluster(int count, boolean relayed, boolean patient, @Nullable String jar)
+            throws IOException, SQLException {
+        this.patient = patient;
         for (int i = 0; i < count; i++) {
             nodes.add(new Node(i, relayed));
         }
         for (Node node : nodes) {
-            node.launch();
+            node.launch(jar);
         }
         nodes.forEach(Node::awaitReady);
         for (int i = 0; i < count; i++) {

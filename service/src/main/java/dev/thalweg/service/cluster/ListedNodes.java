@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.service.cluster.internal.NodeAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -29,10 +30,10 @@ final class ListedNodes {
     List<String> others(String self) {
         TreeSet<String> found = new TreeSet<>();
         for (String node : listed) {
-            int colon = node.lastIndexOf(':');
+            NodeAddress name = NodeAddress.parse(node);
             try {
-                for (InetAddress address : InetAddress.getAllByName(node.substring(0, colon))) {
-                    found.add(address.getHostAddress() + node.substring(colon));
+                for (InetAddress address : InetAddress.getAllByName(name.host())) {
+                    found.add(new NodeAddress(address.getHostAddress(), name.port()).toString());
                 }
             } catch (UnknownHostException e) {
                 // Kubernetes adds a name when the first node is ready.

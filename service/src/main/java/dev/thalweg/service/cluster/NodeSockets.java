@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.service.cluster.internal.NodeAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -15,6 +16,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges chunks of bytes with other nodes over TCP. Each direction has a connection of its own. Chunks are lost when it
@@ -34,40 +39,48 @@ import java.util.function.BiConsumer;
 /*
  * Pekko's remoting passes each message through many stages and threads, which costs more than the operations of clients.
  * So Pekko only transfers what it needs to manage the cluster. Both use the same port: a connection that does not begin
- * with MAGIC is forwarded to Pekko, which listens on the loopback interface.
+ * with MAGIC or MAGIC_TLS is forwarded to Pekko, which listens on the loopback interface. Pekko does its own TLS
+ * handshake, so that its port is as protected as this one.
  */
 final class NodeSockets implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeSockets.class.getName());
-    /** The first bytes of a connection. */
+    /** The first bytes of a connection that is not encrypted. */
     static final int MAGIC = 0x5448_5747;
+    /** The first bytes of a connection on which a TLS handshake follows. */
+    static final int MAGIC_TLS = 0x5448_5753;
+    /* The first byte of TLS. */
+    private static final byte HANDSHAKE = 22;
+    private static final int HANDSHAKE_MILLIS = 5000;
+    private static final int CLOSE_MILLIS = 100;
+    private static final int MAX_WARNINGS = 100;
     private static final int CONNECT_MILLIS = 1000;
     private static final int MAX_CHUNK = 1 << 20;
 
     private final ClusterLoop loop;
     private final String self;
     private final InetAddress host;
-    private final int pekkoPort;
     private final BiConsumer<String, byte[]> receiver;
     private final Map<String, ChannelFuture> connections = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();
     /* The thread of the loop continues after the cluster, so every connection has to be closed. */
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final Channel listener;
+    private volatile @Nullable Encryption encryption;
+    /* 0 while connections are refused. */
+    private volatile int pekkoPort;
 
     /**
-     * Listens for other nodes.
+     * Listens for other nodes, whose connections are closed until {@link #accept}.
      *
      * @param self the name of this node
      * @param address at which to listen
-     * @param pekkoPort at which Pekko listens on the loopback interface
      * @param receiver called on the loop with the name of a node and a chunk that it has sent
      * @throws IOException if the address cannot be used
      */
-    NodeSockets(ClusterLoop loop, String self, InetSocketAddress address, int pekkoPort,
-            BiConsumer<String, byte[]> receiver) throws IOException {
+    NodeSockets(ClusterLoop loop, String self, InetSocketAddress address, BiConsumer<String, byte[]> receiver)
+            throws IOException {
         this.loop = loop;
         this.self = self;
-        this.pekkoPort = pekkoPort;
         this.receiver = receiver;
         host = address.getAddress();
         ChannelFuture bound = loop.server()
@@ -85,8 +98,22 @@ final class NodeSockets implements AutoCloseable {
         listener = bound.channel();
     }
 
+    /**
+     * Begins to exchange chunks. It can be called on any thread.
+     *
+     * @param port at which Pekko listens on the loopback interface
+     * @param tls null for connections that are neither authenticated nor encrypted
+     */
+    void accept(int port, @Nullable Encryption tls) {
+        encryption = tls;
+        pekkoPort = port;
+    }
+
     /** Sends a chunk to a node, or loses it. */
     void send(String node, byte[] chunk) {
+        if (pekkoPort == 0) {
+            return;
+        }
         ChannelFuture connection = connections.get(node);
         if (connection == null || connection.isDone() && !connection.channel().isActive()) {
             connection = connect(node);
@@ -104,18 +131,29 @@ final class NodeSockets implements AutoCloseable {
     }
 
     private ChannelFuture connect(String node) {
-        int colon = node.lastIndexOf(':');
-        InetSocketAddress target = new InetSocketAddress(node.substring(0, colon),
-                Integer.parseInt(node.substring(colon + 1)));
+        NodeAddress address = NodeAddress.parse(node);
+        InetSocketAddress target = new InetSocketAddress(address.host(), address.port());
         ChannelFuture connection = client(new Failures()).connect(target, new InetSocketAddress(host, 0));
         byte[] name = self.getBytes(StandardCharsets.UTF_8);
         connection.addListener((ChannelFuture connected) -> {
             if (connected.isSuccess()) {
-                ChannelFuture unused = connected.channel().write(Unpooled.buffer().writeInt(MAGIC));
+                Encryption tls = encryption;
+                ChannelFuture unused = connected.channel()
+                        .write(Unpooled.buffer().writeInt(tls == null ? MAGIC : MAGIC_TLS));
+                if (tls != null) {
+                    connected.channel().pipeline().addFirst(handler(tls.engine(true)));
+                }
                 write(connected.channel(), new MessageWriter().number(NodeMessage.VERSION).bytes(name).toBytes());
             }
         });
         return connection;
+    }
+
+    private static SslHandler handler(SSLEngine engine) {
+        SslHandler handler = new SslHandler(engine);
+        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+        handler.setCloseNotifyFlushTimeoutMillis(CLOSE_MILLIS);
+        return handler;
     }
 
     private Bootstrap client(ChannelHandler handler) {
@@ -138,10 +176,25 @@ final class NodeSockets implements AutoCloseable {
 
     /** Closes the connection to a node. The next chunk opens a new one. */
     void disconnect(String node) {
-        ChannelFuture connection = connections.remove(node);
-        if (connection != null) {
+        ChannelFuture connection = connections.get(node);
+        if (connection == null) {
+            return;
+        }
+        // It has a timeout of its own. If it began again and again, it might never end on a busy machine.
+        SslHandler tls = connection.channel().pipeline().get(SslHandler.class);
+        if (tls == null || tls.handshakeFuture().isDone()) {
+            connections.remove(node);
             close(connection.channel());
         }
+    }
+
+    private void refuse(Channel channel, String reason) {
+        String from = channel.remoteAddress() instanceof InetSocketAddress other ? other.getHostString() : "a machine";
+        if (rejected.size() < MAX_WARNINGS && rejected.add(from + reason)) {
+            LOG.log(System.Logger.Level.WARNING, "A connection from {0} to the port of the cluster was refused, because"
+                    + " {1}", from, reason);
+        }
+        close(channel);
     }
 
     private static void close(Channel channel) {
@@ -166,15 +219,32 @@ final class NodeSockets implements AutoCloseable {
 
     /** Finds out whether a new connection is for this class or for Pekko. */
     private final class Reception extends ByteToMessageDecoder {
-        private boolean forwarded;
+        private boolean decided;
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-            if (forwarded || in.readableBytes() < Integer.BYTES) {
+            if (decided || in.readableBytes() < Integer.BYTES) {
                 return;
             }
-            if (in.getInt(in.readerIndex()) == MAGIC) {
+            int port = pekkoPort;
+            Encryption tls = encryption;
+            int magic = in.getInt(in.readerIndex());
+            boolean encrypted = magic == MAGIC_TLS || in.getByte(in.readerIndex()) == HANDSHAKE;
+            if (port == 0 || encrypted != (tls != null)) {
+                decided = true;
+                if (port == 0) {
+                    NodeSockets.close(context.channel());
+                } else {
+                    refuse(context.channel(), encrypted ? "it is encrypted, and this cluster is not"
+                            : "it is not encrypted. Nodes of a release without encryption cannot join this cluster.");
+                }
+                return;
+            }
+            if (magic == MAGIC || magic == MAGIC_TLS) {
                 in.skipBytes(Integer.BYTES);
+                if (tls != null) {
+                    context.pipeline().addLast(handler(tls.engine(false)));
+                }
                 context.pipeline().addLast(
                         new LengthFieldBasedFrameDecoder(MAX_CHUNK, 0, Integer.BYTES, 0, Integer.BYTES),
                         new Chunks());
@@ -182,9 +252,9 @@ final class NodeSockets implements AutoCloseable {
                 return;
             }
             Channel outside = context.channel();
-            forwarded = true;
+            decided = true;
             outside.config().setAutoRead(false);
-            client(new Forwarding(outside)).connect(InetAddress.getLoopbackAddress(), pekkoPort)
+            client(new Forwarding(outside)).connect(InetAddress.getLoopbackAddress(), port)
                     .addListener((ChannelFuture connected) -> {
                         if (connected.isSuccess()) {
                             context.pipeline().addLast(new Forwarding(connected.channel()));
@@ -251,7 +321,13 @@ final class NodeSockets implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            LOG.log(System.Logger.Level.WARNING, "A connection of " + node + " failed", failure);
+            if (failure.getCause() instanceof SSLHandshakeException) {
+                refuse(context.channel(), "it does not have the credentials of this cluster");
+                return;
+            }
+            // A node that stops can end its handshake, or reset a connection on which it has not read all records.
+            LOG.log(node.isEmpty() || failure instanceof IOException ? System.Logger.Level.DEBUG
+                    : System.Logger.Level.WARNING, "A connection of " + node + " failed", failure);
             NodeSockets.close(context.channel());
         }
     }

@@ -5,9 +5,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of the cluster in the database that they share. Blocks.
@@ -15,8 +17,19 @@ import javax.sql.DataSource;
 /*
  * A new node joins those in the table. Only a node that finds none creates a cluster, and the lock makes sure that there is
  * one such node. So there are never two clusters, even if nodes start at the same time or cannot reach each other.
+ *
+ * Every row has the credentials of the cluster. So they disappear with its last node, and return by themselves if the
+ * database is restored while nodes are running.
  */
 final class NodeTable {
+    /**
+     * A node that is running, or was killed a short time ago.
+     *
+     * @param seen when it last renewed its row
+     * @param credentials null if its connections are not encrypted
+     */
+    record Row(String address, Instant seen, @Nullable Credentials credentials) {}
+
     private final DataSource database;
     private final String self;
 
@@ -27,11 +40,12 @@ final class NodeTable {
     }
 
     /**
-     * Returns the addresses of the other nodes. If there are none, this node is added, and has to create the cluster.
+     * Returns the other nodes. If there are none, this node is added, and has to create the cluster.
      *
      * @param waited whether running nodes have had time to renew their rows after a failure of the database
+     * @param credentials of the cluster that this node would create
      */
-    List<String> othersOrAdd(boolean waited) throws SQLException {
+    List<Row> othersOrAdd(boolean waited, @Nullable Credentials credentials) throws SQLException {
         try (Connection connection = database.getConnection()) {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
@@ -42,23 +56,25 @@ final class NodeTable {
                             .execute("DELETE FROM cluster_node WHERE seen < clock_timestamp() - interval '15 seconds'");
                 }
             }
-            List<String> others = others(connection);
+            List<Row> others = others(connection);
             if (others.isEmpty()) {
-                renew(connection);
+                add(connection, credentials);
             }
             connection.commit();
             return others;
         }
     }
 
-    private List<String> others(Connection connection) throws SQLException {
-        List<String> others = new ArrayList<>();
-        try (PreparedStatement select = connection
-                .prepareStatement("SELECT address FROM cluster_node WHERE address <> ? ORDER BY address")) {
+    private List<Row> others(Connection connection) throws SQLException {
+        List<Row> others = new ArrayList<>();
+        try (PreparedStatement select = connection.prepareStatement(
+                "SELECT address, seen, credentials FROM cluster_node WHERE address <> ? ORDER BY address")) {
             select.setString(1, self);
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
-                    others.add(rows.getString(1));
+                    String credentials = rows.getString(3);
+                    others.add(new Row(rows.getString(1), rows.getTimestamp(2).toInstant(),
+                            credentials == null ? null : new Credentials(credentials)));
                 }
             }
         }
@@ -66,16 +82,26 @@ final class NodeTable {
     }
 
     /** Keeps this node in the table. */
-    void renew() throws SQLException {
-        try (Connection connection = database.getConnection()) {
-            renew(connection);
+    void renew(@Nullable Credentials credentials) throws SQLException {
+        // Without the key, because the server can log the parameters of slow statements.
+        try (Connection connection = database.getConnection();
+                PreparedStatement update = connection.prepareStatement("UPDATE cluster_node SET seen ="
+                        + " clock_timestamp() WHERE address = ? AND sha256(convert_to(credentials, 'UTF8'))"
+                        + " IS NOT DISTINCT FROM ?")) {
+            update.setString(1, self);
+            update.setBytes(2, credentials == null ? null : credentials.digest());
+            if (update.executeUpdate() == 0) {
+                add(connection, credentials);
+            }
         }
     }
 
-    private void renew(Connection connection) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO cluster_node (address, seen)"
-                + " VALUES (?, clock_timestamp()) ON CONFLICT (address) DO UPDATE SET seen = excluded.seen")) {
+    private void add(Connection connection, @Nullable Credentials credentials) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO cluster_node (address, seen,"
+                + " credentials) VALUES (?, clock_timestamp(), ?) ON CONFLICT (address) DO UPDATE SET seen ="
+                + " excluded.seen, credentials = excluded.credentials")) {
             insert.setString(1, self);
+            insert.setString(2, credentials == null ? null : credentials.encoded());
             insert.executeUpdate();
         }
     }

@@ -8,6 +8,8 @@ import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
+import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.cluster.internal.NodeAddress;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,20 +27,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster as seen by one of its nodes. Usage: {@link #start}, then {@link #host} for the settings of the service, then
- * {@link #join}.
+ * {@link #join}. Connections between nodes are authenticated and encrypted with credentials from the database, unless
+ * the cluster was created by a release without encryption.
  */
 public final class ServiceCluster implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServiceCluster.class.getName());
     private static final String NAME = "thalweg";
+    private static final String ARTERY = "pekko.remote.artery.";
     private static final int REMOVED = 70;
     private static final int BEAT_MILLIS = 500;
     /* A process that was suspended for so long may have been replaced. */
@@ -47,9 +55,12 @@ public final class ServiceCluster implements AutoCloseable {
     private static final Duration HAND_OVER = Duration.ofSeconds(10);
     private static final Duration EXIT = Duration.ofSeconds(5);
 
-    private final ActorSystem system;
-    private final Cluster cluster;
+    private final NodeAddress address;
+    private final ClusterOptions options;
     private final String self;
+    private final CompletableFuture<ActorSystem> started = new CompletableFuture<>();
+    /* Held while Pekko starts. */
+    private final Object starting = new Object();
     private final ListedNodes listed;
     private final ClusterLoop loop;
     private final NodeSockets sockets;
@@ -66,26 +77,15 @@ public final class ServiceCluster implements AutoCloseable {
     private volatile long lastBeat = System.nanoTime();
     private volatile boolean closing;
 
-    private ServiceCluster(ActorSystem system, ClusterSettings settings, EventLoop events, InetSocketAddress address,
-            int pekkoPort) throws IOException {
-        this.system = system;
+    private ServiceCluster(ClusterSettings settings, ClusterOptions options, EventLoop events,
+            InetSocketAddress listening) throws IOException {
+        this.options = options;
         loop = new ClusterLoop(events);
-        self = settings.host() + ":" + settings.port();
+        address = new NodeAddress(settings.host(), settings.port());
+        self = address.toString();
         listed = new ListedNodes(settings.nodes());
-        sockets = new NodeSockets(loop, self, address, pekkoPort, (node, chunk) -> link(node).received(chunk));
-        cluster = Cluster.get(system);
-        system.actorOf(Props.create(NodeWatcher.class, () -> new NodeWatcher(this)), "thalweg-nodes");
+        sockets = new NodeSockets(loop, self, listening, (node, chunk) -> link(node).received(chunk));
         loop.after(BEAT_MILLIS, this::beat);
-        system.registerOnTermination(this::terminated);
-    }
-
-    /* The cluster has removed this node. A supervisor starts it again, so that it joins as a new one. */
-    private void terminated() {
-        if (!closing) {
-            LOG.log(System.Logger.Level.ERROR, "This node was removed from the cluster, because the others could not"
-                    + " reach it. The service stops and has to be started again.");
-            exit();
-        }
     }
 
     /**
@@ -95,30 +95,92 @@ public final class ServiceCluster implements AutoCloseable {
      * @throws IOException if the address cannot be used
      */
     public static ServiceCluster start(ClusterSettings settings, EventLoop events) throws IOException {
-        Config given = ConfigFactory.load();
-        String listening = "pekko.remote.artery.bind";
-        // Pekko's own settings for addresses that are translated.
-        String host = given.getString(listening + ".hostname");
-        String port = given.getString(listening + ".port");
-        InetSocketAddress address = new InetSocketAddress(host.isEmpty() ? settings.host() : host,
-                port.isEmpty() ? settings.port() : Integer.parseInt(port));
-        ActorSystem system = null;
-        try {
-            int pekkoPort = freePort();
-            Config own = ConfigFactory.parseMap(Map.of("pekko.remote.artery.canonical.hostname", settings.host(),
-                    "pekko.remote.artery.canonical.port", settings.port(), listening + ".hostname",
-                    InetAddress.getLoopbackAddress().getHostAddress(), listening + ".port", pekkoPort));
-            system = ActorSystem.create(NAME, own
-                    .withFallback(ConfigFactory.parseResources(ServiceCluster.class, "cluster.conf"))
-                    .withFallback(given));
-            return new ServiceCluster(system, settings, events, address, pekkoPort);
-        } catch (IOException | RuntimeException e) {
-            if (system != null) {
-                system.terminate();
-            }
-            throw new IOException("--cluster cannot listen on " + settings.host() + ":" + settings.port() + ": "
-                    + (e.getCause() == null ? e : e.getCause()).getMessage(), e);
+        return start(settings, ClusterOptions.DEFAULT, events);
+    }
+
+    /** Does the same with further settings. */
+    public static ServiceCluster start(ClusterSettings settings, ClusterOptions options, EventLoop events)
+            throws IOException {
+        InetSocketAddress listening = options.listening();
+        if (listening == null) {
+            // Pekko's own settings for addresses that are translated.
+            Config given = ConfigFactory.load();
+            String host = given.getString(ARTERY + "bind.hostname");
+            String port = given.getString(ARTERY + "bind.port");
+            listening = new InetSocketAddress(host.isEmpty() ? settings.host() : host,
+                    port.isEmpty() ? settings.port() : Integer.parseInt(port));
         }
+        try {
+            return new ServiceCluster(settings, options, events, listening);
+        } catch (IOException | RuntimeException e) {
+            throw new IOException("--cluster cannot listen on "
+                    + new NodeAddress(listening.getHostString(), listening.getPort()) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private final class Joining implements Membership.Node {
+        @Override
+        public CompletableFuture<Cluster> start(@Nullable Encryption encryption) {
+            if (encryption == null) {
+                LOG.log(System.Logger.Level.WARNING, "The connections of this cluster are neither authenticated nor"
+                        + " encrypted, because it was created by a release without encryption. Everyone who can reach"
+                        + " {0} can read and change all documents. To encrypt them, upgrade all nodes, stop all of"
+                        + " them, and start them again.", self);
+            }
+            CompletableFuture<Cluster> cluster = new CompletableFuture<>();
+            // Not a daemon, because the threads of Pekko would become daemons as well.
+            Thread.ofPlatform().name("thalweg-cluster-start").daemon(false).start(() -> {
+                try {
+                    synchronized (starting) {
+                        if (!closing) {
+                            cluster.complete(startPekko(encryption));
+                        }
+                    }
+                } catch (IOException | RuntimeException e) {
+                    joined.completeExceptionally(new IOException("The cluster cannot be started: " + e, e));
+                }
+            });
+            return cluster;
+        }
+
+        @Override
+        public void restart(String reason) {
+            if (!closing) {
+                LOG.log(System.Logger.Level.ERROR, reason + " The service stops and has to be started again.");
+                exit();
+            }
+        }
+    }
+
+    private Cluster startPekko(@Nullable Encryption encryption) throws IOException {
+        int pekkoPort = freePort();
+        Config own = ConfigFactory.parseMap(Map.of(
+                ARTERY + "canonical.hostname", address.host(),
+                ARTERY + "canonical.port", address.port(),
+                ARTERY + "bind.hostname", InetAddress.getLoopbackAddress().getHostAddress(),
+                ARTERY + "bind.port", pekkoPort,
+                ARTERY + "transport", encryption == null ? "tcp" : "tls-tcp",
+                "pekko.cluster.failure-detector.acceptable-heartbeat-pause", options.heartbeatPause(),
+                "pekko.cluster.split-brain-resolver.stable-after", options.stableTime()));
+        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(own
+                .withFallback(ConfigFactory.parseResources(ServiceCluster.class, "cluster.conf"))
+                .withFallback(ConfigFactory.load())));
+        ActorSystem system = ActorSystem.create(NAME,
+                encryption == null ? setup : setup.and(SSLEngineProviderSetup.create(unused -> encryption)));
+        sockets.accept(pekkoPort, encryption);
+        started.complete(system);
+        system.actorOf(Props.create(NodeWatcher.class, () -> new NodeWatcher(this)), "thalweg-nodes");
+        // A supervisor starts the service again, so that it joins as a new node.
+        system.registerOnTermination(() -> new Joining()
+                .restart("This node was removed from the cluster, because the others could not reach it."));
+        return Cluster.get(system);
+    }
+
+    private void whenStarted(Consumer<ActorSystem> step) {
+        var unused = started.thenAccept(step).exceptionally(failure -> {
+            joined.completeExceptionally(failure);
+            return null;
+        });
     }
 
     private static int freePort() throws IOException {
@@ -135,7 +197,7 @@ public final class ServiceCluster implements AutoCloseable {
     public DocumentHost host(DocumentHost local) {
         ClusterDocuments all = new ClusterDocuments(local, this, loop);
         documents = all;
-        sharding = new Sharding(system, "documents", new Owned(all), counts);
+        whenStarted(system -> sharding = new Sharding(system, "documents", new Owned(all), counts));
         return all;
     }
 
@@ -150,7 +212,7 @@ public final class ServiceCluster implements AutoCloseable {
         }
         ClusterSync all = new ClusterSync(service, this, loop);
         sync = all;
-        syncSharding = new Sharding(system, "local-first", new OwnedSync(all), counts);
+        whenStarted(system -> syncSharding = new Sharding(system, "local-first", new OwnedSync(all), counts));
         return all;
     }
 
@@ -244,9 +306,9 @@ public final class ServiceCluster implements AutoCloseable {
      * @return completes when this node is a member
      */
     public CompletionStage<Void> join(DataSource database) {
-        Membership started = new Membership(cluster, self(), database, listed);
-        membership = started;
-        started.start();
+        Membership created = new Membership(new Joining(), self(), database, listed);
+        membership = created;
+        created.start();
         return joined;
     }
 
@@ -269,6 +331,11 @@ public final class ServiceCluster implements AutoCloseable {
     /** Returns the name of this node. */
     String self() {
         return self;
+    }
+
+    /** Returns the configuration of Pekko, when it has started. */
+    Config config() {
+        return started.join().settings().config();
     }
 
     /** Returns the link to a node. */
@@ -310,10 +377,10 @@ public final class ServiceCluster implements AutoCloseable {
         }
     }
 
-    /** Sends a client's request to the owner of a service document. */
+    /** Sends a client's request to the owner of a service document. Requests are lost until this node has joined. */
     void send(Arrival arrival) {
         Sharding target = sharding;
-        if (target != null) {
+        if (target != null && joined.isDone()) {
             target.send(arrival.toBytes());
         }
     }
@@ -321,7 +388,7 @@ public final class ServiceCluster implements AutoCloseable {
     /** Asks the owner of a local-first document to respond with {@link SyncMessage.Located}. */
     void locate(DocumentKey document, long call) {
         Sharding target = syncSharding;
-        if (target != null) {
+        if (target != null && joined.isDone()) {
             target.send(Arrival.begin(document).text(self()).number(call).toBytes());
         }
     }
@@ -371,7 +438,7 @@ public final class ServiceCluster implements AutoCloseable {
     CompletionStage<Void> handOver() {
         Sharding service = sharding;
         Sharding localFirst = syncSharding;
-        if (service == null || localFirst == null || cluster.isTerminated()) {
+        if (service == null || localFirst == null || Cluster.get(started.join()).isTerminated()) {
             return CompletableFuture.completedStage(null);
         }
         return service.handOver(HAND_OVER).thenCombine(localFirst.handOver(HAND_OVER), (done, stopped) -> null);
@@ -396,6 +463,18 @@ public final class ServiceCluster implements AutoCloseable {
         if (current != null) {
             current.close();
         }
+        ActorSystem system;
+        synchronized (starting) {
+            system = started.isDone() ? started.join() : null;
+        }
+        if (system != null) {
+            leave(system);
+        }
+        sockets.close();
+        loop.close();
+    }
+
+    private static void leave(ActorSystem system) {
         var unused = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason());
         try {
             system.getWhenTerminated().toCompletableFuture().get(HAND_OVER.toSeconds(), TimeUnit.SECONDS);
@@ -404,7 +483,5 @@ public final class ServiceCluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        sockets.close();
-        loop.close();
     }
 }

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
@@ -17,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class Sharding {
     /* Must be the same on all nodes, also during an upgrade. */
     private static final int SHARDS = 128;
+    private static final Duration CHECK = Duration.ofMillis(400);
 
+    private final ActorSystem system;
     private final ActorRef region;
 
     /**
@@ -26,6 +30,7 @@ final class Sharding {
      * @param counts of this node
      */
     Sharding(ActorSystem system, String kind, OwnedDocuments owned, DocumentEntity.Counts counts) {
+        this.system = system;
         region = ClusterSharding.get(system).start(kind,
                 Props.create(DocumentEntity.class, () -> new DocumentEntity(owned, counts)),
                 ClusterShardingSettings.create(system), new ShardRegion.HashCodeMessageExtractor(SHARDS) {
@@ -53,6 +58,27 @@ final class Sharding {
 
     /** Hands the documents of this node over to the others. */
     CompletionStage<Boolean> handOver(Duration limit) {
-        return Patterns.gracefulStop(region, limit, ShardRegion.gracefulShutdownInstance());
+        Cancellable checks = system.scheduler().scheduleWithFixedDelay(CHECK, CHECK, this::stopIfEmpty,
+                system.dispatcher());
+        return Patterns.gracefulStop(region, limit, ShardRegion.gracefulShutdownInstance())
+                .whenComplete((stopped, failure) -> checks.cancel());
+    }
+
+    /* Pekko would also wait until all requests have found an owner, and there is none if all nodes are stopping. */
+    private void stopIfEmpty() {
+        var unused = Patterns.ask(region, ShardRegion.getShardRegionStateInstance(), CHECK).thenAccept(answer -> {
+            if (answer instanceof ShardRegion.CurrentShardRegionState state && state.getShards().isEmpty()
+                    && state.getFailed().isEmpty()) {
+                region.tell(PoisonPill.getInstance(), ActorRef.noSender());
+            }
+        });
+    }
+
+    /**
+     * Stops the actors that assign documents to nodes, when all nodes are leaving. Pekko would wait ten seconds for
+     * another node to take them over.
+     */
+    static void stopCoordinators(ActorSystem system) {
+        system.actorSelection("/system/sharding/*Coordinator").tell(PoisonPill.getInstance(), ActorRef.noSender());
     }
 }

@@ -3,6 +3,10 @@ package dev.thalweg.service.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.cluster.internal.NodeAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,5 +29,23 @@ class ListedNodesTest {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("--cluster-node must be HOST:PORT, was '" + invalid + "'");
         }
+    }
+
+    @Test
+    void addressesOfIpv6HaveOneSpelling() {
+        String self = "[fd00:0:0:0:0:0:0:1]:7072";
+        assertThat(new ListedNodes(List.of("[fd00::1]:7072", "fd00::2:7072", "[FD00:0::2]:7072")).others(self))
+                .containsExactly("[fd00:0:0:0:0:0:0:2]:7072");
+        assertThat(ClusterSettings.of("::1:7072", List.of())).isEqualTo(ClusterSettings.of("[::1]:7072", List.of()));
+        assertThatThrownBy(() -> ClusterSettings.of("[fe80::1]:7072", List.of())).hasMessageContaining("link-local");
+    }
+
+    @Test
+    void theAddressOfAnotherMachineNeedsOneForListening() {
+        assertThatThrownBy(() -> ClusterSettings.of("192.0.2.1:7072", List.of()))
+                .hasMessageContaining("was '192.0.2.1:7072'. If it is translated, also set --cluster-listen.");
+        ClusterOptions options = new ClusterOptions(new InetSocketAddress(7072), Duration.ZERO, Duration.ZERO);
+        assertThat(ClusterSettings.of(NodeAddress.parse("192.0.2.1:7072"), List.of(), options).host())
+                .isEqualTo("192.0.2.1");
     }
 }

@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.testkit.process.ChildProcess;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSocketsTest {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
@@ -52,8 +61,17 @@ class NodeSocketsTest {
     }
 
     private NodeSockets open(String name) throws IOException {
-        return new NodeSockets(loop, name, new InetSocketAddress(HOST, port(name)), pekko.getLocalPort(),
+        NodeSockets sockets = new NodeSockets(loop, name, new InetSocketAddress(HOST, port(name)),
                 (node, chunk) -> received.add(node + " " + new String(chunk, StandardCharsets.UTF_8)));
+        sockets.accept(pekko.getLocalPort(), null);
+        return sockets;
+    }
+
+    private Encryption encrypt() throws GeneralSecurityException {
+        Encryption encryption = new Encryption(Credentials.generate());
+        a.accept(pekko.getLocalPort(), encryption);
+        b.accept(pekko.getLocalPort(), encryption);
+        return encryption;
     }
 
     private static int port(String name) {
@@ -64,8 +82,12 @@ class NodeSocketsTest {
         loop.execute(() -> a.send(nameOfB, chunk.getBytes(StandardCharsets.UTF_8)));
     }
 
-    @Test
-    void chunksArriveInOrderAndAfterAReconnect() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void chunksArriveInOrderAndAfterAReconnect(boolean encrypted) throws Exception {
+        if (encrypted) {
+            encrypt();
+        }
         send("1");
         send("2");
         assertThat(received.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo(nameOfA + " 1");
@@ -109,12 +131,65 @@ class NodeSocketsTest {
         try (Socket client = new Socket(HOST, port(nameOfB))) {
             client.getOutputStream().write("AKKA?".getBytes(StandardCharsets.US_ASCII));
             try (Socket forwarded = pekko.accept()) {
+                assertThat(forwarded.getInputStream().readNBytes(5)).asString().isEqualTo("AKKA?");
                 b.close();
                 client.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS));
                 forwarded.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS));
                 assertThat(client.getInputStream().read()).isEqualTo(-1);
-                assertThat(forwarded.getInputStream().readAllBytes())
-                        .isEqualTo("AKKA?".getBytes(StandardCharsets.US_ASCII));
+                assertThat(forwarded.getInputStream().read()).isEqualTo(-1);
+            }
+        }
+    }
+
+    /* Introduces itself as a node, sends a chunk, and waits until the other side closes the connection. */
+    private static void talk(Socket socket) throws IOException {
+        socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS));
+        byte[] name = new MessageWriter().number(NodeMessage.VERSION).text("10.0.0.1:7072").toBytes();
+        try {
+            socket.getOutputStream().write(new MessageWriter().bytes(name).text("stranger").toBytes());
+            socket.getInputStream().readAllBytes();
+        } catch (SocketException | SSLException e) {
+            // It has closed it earlier.
+        }
+    }
+
+    private Socket connect(int magic) throws IOException {
+        Socket socket = new Socket(HOST, port(nameOfB));
+        new DataOutputStream(socket.getOutputStream()).writeInt(magic);
+        return socket;
+    }
+
+    @Test
+    void anEncryptedNodeAcceptsOnlyThoseWithItsCredentials() throws Exception {
+        Encryption encryption = encrypt();
+        try (Socket plain = connect(NodeSockets.MAGIC)) {
+            talk(plain);
+        }
+        // It trusts the certificate of the cluster, which is not secret, but has none of its own.
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(encryption.credentials().store());
+        // The second one has the key of another cluster.
+        for (KeyManager[] keys : new KeyManager[][] {null, Credentials.keys(Credentials.generate().store())}) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys, trust.getTrustManagers(), null);
+            try (Socket stranger = context.getSocketFactory().createSocket(connect(NodeSockets.MAGIC_TLS), null, 0,
+                    true)) {
+                talk(stranger);
+            }
+        }
+        send("member");
+        assertThat(received.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo(nameOfA + " member");
+    }
+
+    @Test
+    void aNodeSendsNothingToOneWithOtherCredentials() throws Exception {
+        encrypt();
+        try (ServerSocket other = new ServerSocket(0, 1, HOST)) {
+            loop.execute(() -> a.send(HOST.getHostAddress() + ":" + other.getLocalPort(), new byte[] {1}));
+            try (Socket socket = other.accept()) {
+                assertThat(new DataInputStream(socket.getInputStream()).readInt()).isEqualTo(NodeSockets.MAGIC_TLS);
+                Socket encrypted = Credentials.generate().context().getSocketFactory().createSocket(socket, null, true);
+                assertThatThrownBy(() -> encrypted.getInputStream().read()).isInstanceOf(IOException.class);
             }
         }
     }

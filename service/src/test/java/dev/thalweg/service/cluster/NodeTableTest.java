@@ -2,6 +2,7 @@ package dev.thalweg.service.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.service.cluster.NodeTable.Row;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.sql.Connection;
@@ -23,15 +24,22 @@ class NodeTableTest {
             DataSource rows = database.pool();
             NodeTable first = new NodeTable(rows, "10.0.0.1:7072");
             NodeTable second = new NodeTable(rows, "10.0.0.2:7072");
-            assertThat(first.othersOrAdd(false)).isEmpty();
+            Credentials credentials = Credentials.generate();
+            assertThat(first.othersOrAdd(false, credentials)).isEmpty();
             // As after an outage of the database, in which the first node could not renew its row.
             age(rows);
-            assertThat(second.othersOrAdd(false)).containsExactly("10.0.0.1:7072");
-            first.renew();
-            assertThat(second.othersOrAdd(true)).containsExactly("10.0.0.1:7072");
+            assertThat(second.othersOrAdd(false, null)).extracting(Row::address).containsExactly("10.0.0.1:7072");
+            first.renew(credentials);
+            assertThat(second.othersOrAdd(true, null)).extracting(Row::credentials).containsExactly(credentials);
             age(rows);
-            assertThat(second.othersOrAdd(true)).isEmpty();
-            assertThat(first.othersOrAdd(true)).containsExactly("10.0.0.2:7072");
+            assertThat(second.othersOrAdd(true, null)).isEmpty();
+            assertThat(first.othersOrAdd(true, null)).extracting(Row::address).containsExactly("10.0.0.2:7072");
+            // As after the database was restored, with an earlier row or none.
+            second.renew(credentials);
+            assertThat(first.othersOrAdd(true, null)).extracting(Row::credentials).containsExactly(credentials);
+            second.remove();
+            second.renew(credentials);
+            assertThat(first.othersOrAdd(true, null)).extracting(Row::credentials).containsExactly(credentials);
         }
     }
 }

@@ -44,7 +44,7 @@ public final class TestDatabase {
     }
 
     /** Executes a statement and returns the first value of its result, or null. */
-    static String query(DataSource source, String sql) throws SQLException {
+    public static String query(DataSource source, String sql) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return query(connection, sql);
         }

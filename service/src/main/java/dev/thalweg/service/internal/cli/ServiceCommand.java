@@ -41,6 +41,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -179,7 +180,7 @@ public final class ServiceCommand {
             if (nodes != null) {
                 EventLoops loops = new EventLoops(settings.options().eventLoops());
                 shutdown.add(Part.EVENT_LOOPS, loops);
-                node = ServiceCluster.start(nodes, loops.next());
+                node = ServiceCluster.start(nodes, cluster.options(), loops.next());
                 shutdown.add(Part.CLUSTER, node);
                 metrics.observe(node);
                 settings = settings.withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
@@ -205,7 +206,7 @@ public final class ServiceCommand {
             System.out.println(server.address());
             console.printLink(users == null ? null : users.publicUrl(), server.address());
             return 0;
-        } catch (StoreException | ServerException | IOException | SQLException e) {
+        } catch (StoreException | ServerException | IOException | SQLException | CompletionException e) {
             System.err.println(e.getMessage());
             shutdown.run();
             return 1;

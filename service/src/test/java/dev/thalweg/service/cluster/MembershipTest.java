@@ -1,0 +1,90 @@
+package dev.thalweg.service.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.service.postgres.PostgresDatabase;
+import dev.thalweg.service.postgres.TestDatabase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.cluster.Cluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Whether a new node encrypts its connections, depending on the nodes that it finds in the database. */
+@Tag("processes")
+class MembershipTest implements Membership.Node {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    private final CompletableFuture<Optional<Encryption>> started = new CompletableFuture<>();
+    private final CompletableFuture<String> restarted = new CompletableFuture<>();
+    private PostgresDatabase database;
+    private NodeTable other;
+    private Membership membership;
+
+    @BeforeEach
+    void open() throws Exception {
+        database = PostgresDatabase.open(TestDatabase.create());
+        other = new NodeTable(database.pool(), "10.0.0.1:7072");
+        membership = new Membership(this, "10.0.0.2:7072", database.pool(), new ListedNodes(List.of()));
+    }
+
+    @AfterEach
+    void close() {
+        membership.close();
+        database.close();
+    }
+
+    @Override
+    public CompletableFuture<Cluster> start(Encryption encryption) {
+        started.complete(Optional.ofNullable(encryption));
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public void restart(String reason) {
+        restarted.complete(reason);
+    }
+
+    @Test
+    void aNodeJoinsAnUnencryptedClusterWithoutEncryption() throws Exception {
+        other.renew(null);
+        membership.start();
+        await().atMost(LIMIT).until(() -> {
+            other.renew(null);
+            return started.isDone();
+        });
+        assertThat(started.get()).isEmpty();
+        other.renew(Credentials.generate());
+        assertThat(restarted.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).endsWith("by one with encryption.");
+    }
+
+    @Test
+    void theClusterAfterKilledUnencryptedNodesIsEncrypted() throws Exception {
+        other.renew(null);
+        TestDatabase.query(database.pool(), "UPDATE cluster_node SET seen = seen - interval '1 minute'");
+        membership.start();
+        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).orElseThrow();
+        assertThat(other.othersOrAdd(false, null)).extracting(NodeTable.Row::credentials)
+                .containsExactly(encryption.credentials());
+    }
+
+    @Test
+    void aJoiningNodeUsesTheCredentialsOfTheCurrentCluster() throws Exception {
+        Credentials first = Credentials.generate();
+        Credentials second = Credentials.generate();
+        other.renew(first);
+        membership.start();
+        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).orElseThrow();
+        assertThat(encryption.credentials()).isEqualTo(first);
+        await().atMost(LIMIT).until(() -> {
+            other.renew(second);
+            return encryption.credentials().equals(second);
+        });
+    }
+}
