@@ -49,6 +49,10 @@ final class PostgresReaders {
                 binding.bind(statement);
                 return read(statement, row);
             } catch (SQLException e) {
+                if (SqlErrors.containsNul(e)) {
+                    // Nothing has such a name.
+                    return List.of();
+                }
                 if (!SqlErrors.isOutage(e)) {
                     throw new StoreException("cannot read: " + e.getMessage(), e);
                 }

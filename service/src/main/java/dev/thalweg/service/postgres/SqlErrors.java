@@ -29,6 +29,11 @@ final class SqlErrors {
         return "53100".equals(state(error));
     }
 
+    /** Returns whether a text was rejected because it contains the character NUL, which PostgreSQL cannot store. */
+    static boolean containsNul(SQLException error) {
+        return "22021".equals(state(error));
+    }
+
     /** Returns whether a null value was rejected. */
     static boolean isNull(SQLException error) {
         return "23502".equals(state(error));

@@ -117,6 +117,16 @@ class PostgresStoreTest {
     }
 
     @Test
+    void namesWithNulDoNotExist() throws Exception {
+        DocumentKey key = new DocumentKey("nul", "a");
+        first.write(List.of(new Create(key, List.of(), "ref", 1)));
+        assertThat(first.header(new DocumentKey("nul", "a\0"))).isNull();
+        assertThat(first.claim(new DocumentKey("nul", "a\0"))).isNull();
+        assertThat(first.ref(key, "a\0")).isNull();
+        assertThat(first.full()).isNull();
+    }
+
+    @Test
     void onlyOneServiceDeletesOldData() throws Exception {
         try (AutoCloseable reservation = first.reserveCleaning()) {
             assertThat(reservation).isNotNull();

@@ -306,6 +306,9 @@ final class GitRoutes {
         if (name.length() > MAX_REF) {
             throw new Refusal(400, "A ref of " + name.length() + " characters, the limit is " + MAX_REF);
         }
+        if (name.indexOf(0) >= 0) {
+            throw new Refusal(400, "The name of a ref must not contain the character NUL");
+        }
         String target = body.string("sha");
         found(objects(key), target, GitCommit.class);
         return target;
