@@ -31,6 +31,7 @@ public final class ServerSettings {
     private final Consumer<Throwable> fatalErrors;
     private final ServerMonitor monitor;
     private final boolean briefHealth;
+    private final boolean leveeResponses;
     private final @Nullable TlsFiles tls;
     private final UnaryOperator<DocumentHost> documents;
     private final UnaryOperator<SyncHost> localFirst;
@@ -38,7 +39,7 @@ public final class ServerSettings {
 
     private ServerSettings(ServerOptions options, ResourceLimits limits, Set<String> origins,
             Map<String, HttpEndpoint> endpoints, Map<String, SocketEndpoint> sockets, Consumer<Throwable> fatalErrors,
-            ServerMonitor monitor, boolean briefHealth, @Nullable TlsFiles tls,
+            ServerMonitor monitor, boolean briefHealth, boolean leveeResponses, @Nullable TlsFiles tls,
             UnaryOperator<DocumentHost> documents, UnaryOperator<SyncHost> localFirst,
             @Nullable EventLoops eventLoops) {
         this.options = options;
@@ -49,6 +50,7 @@ public final class ServerSettings {
         this.fatalErrors = fatalErrors;
         this.monitor = monitor;
         this.briefHealth = briefHealth;
+        this.leveeResponses = leveeResponses;
         this.tls = tls;
         this.documents = documents;
         this.localFirst = localFirst;
@@ -62,7 +64,7 @@ public final class ServerSettings {
     public static ServerSettings of(ServerOptions options) {
         return new ServerSettings(options, ResourceLimits.DEFAULT.with(options.limits()), Set.of(), Map.of(), Map.of(),
                 error -> {
-                }, ServerMonitor.NONE, false, null, UnaryOperator.identity(), UnaryOperator.identity(), null);
+                }, ServerMonitor.NONE, false, false, null, UnaryOperator.identity(), UnaryOperator.identity(), null);
     }
 
     /** Returns the options, with the same limits as {@link #limits}. */
@@ -108,14 +110,13 @@ public final class ServerSettings {
     /** Returns a copy with other options, whose limits replace those set before. */
     public ServerSettings withOptions(ServerOptions others) {
         return new ServerSettings(others, limits.with(others.limits()), origins, endpoints, sockets, fatalErrors,
-                monitor, briefHealth, tls, documents, localFirst, eventLoops);
+                monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /** Returns a copy with other limits. */
     public ServerSettings withLimits(ResourceLimits others) {
         return new ServerSettings(options.withLimits(others.server()), others, origins, endpoints, sockets, fatalErrors,
-                monitor, briefHealth,
-                tls, documents, localFirst, eventLoops);
+                monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /**
@@ -132,7 +133,7 @@ public final class ServerSettings {
             }
         }
         return new ServerSettings(options, limits, Set.copyOf(allowed), endpoints, sockets, fatalErrors, monitor,
-                briefHealth, tls, documents, localFirst, eventLoops);
+                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /**
@@ -150,7 +151,7 @@ public final class ServerSettings {
         Map<String, HttpEndpoint> more = new HashMap<>(endpoints);
         more.put(prefix, endpoint);
         return new ServerSettings(options, limits, origins, Map.copyOf(more), sockets, fatalErrors, monitor,
-                briefHealth, tls, documents, localFirst, eventLoops);
+                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /**
@@ -166,7 +167,7 @@ public final class ServerSettings {
         Map<String, SocketEndpoint> more = new HashMap<>(sockets);
         more.put(path, endpoint);
         return new ServerSettings(options, limits, origins, endpoints, Map.copyOf(more), fatalErrors, monitor,
-                briefHealth, tls, documents, localFirst, eventLoops);
+                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /**
@@ -176,14 +177,14 @@ public final class ServerSettings {
      * @param callback called once, on the thread where the error occurred
      */
     public ServerSettings withFatalErrors(Consumer<Throwable> callback) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, callback, monitor, briefHealth, tls,
-                documents, localFirst, eventLoops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, callback, monitor, briefHealth,
+                leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /** Returns a copy that another monitor observes. */
     public ServerSettings withMonitor(ServerMonitor other) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, other, briefHealth, tls,
-                documents, localFirst, eventLoops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, other, briefHealth,
+                leveeResponses, tls, documents, localFirst, eventLoops);
     }
 
     /** Returns whether {@code GET /health} has only a status. */
@@ -196,8 +197,22 @@ public final class ServerSettings {
      * are for a service without other metrics.
      */
     public ServerSettings withBriefHealth() {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, true, tls,
-                documents, localFirst, eventLoops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, true,
+                leveeResponses, tls, documents, localFirst, eventLoops);
+    }
+
+    /** Returns whether {@link #withLeveeResponses} is set. */
+    public boolean leveeResponses() {
+        return leveeResponses;
+    }
+
+    /**
+     * Returns a copy whose {@code GET /deltas} responds to every request with a {@code Bearer} token as Levee does: with
+     * an object that has the messages as {@code value}, including the one whose number is {@code to}.
+     */
+    public ServerSettings withLeveeResponses() {
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth, true,
+                tls, documents, localFirst, eventLoops);
     }
 
     /**
@@ -206,7 +221,7 @@ public final class ServerSettings {
      */
     public ServerSettings withTls(@Nullable TlsFiles files) {
         return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                files, documents, localFirst, eventLoops);
+                leveeResponses, files, documents, localFirst, eventLoops);
     }
 
     /** Returns the function that {@link #withDocuments} sets. */
@@ -220,8 +235,8 @@ public final class ServerSettings {
      * @param wrapper returns it; its argument hosts the documents of this process
      */
     public ServerSettings withDocuments(UnaryOperator<DocumentHost> wrapper) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth, tls,
-                wrapper, localFirst, eventLoops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
+                leveeResponses, tls, wrapper, localFirst, eventLoops);
     }
 
     /** Returns the function that {@link #withLocalFirst} sets. */
@@ -236,8 +251,8 @@ public final class ServerSettings {
      *                {@link dev.thalweg.server.sync.SyncService}
      */
     public ServerSettings withLocalFirst(UnaryOperator<SyncHost> wrapper) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth, tls,
-                documents, wrapper, eventLoops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
+                leveeResponses, tls, documents, wrapper, eventLoops);
     }
 
     /** Returns the threads that handle connections, or null if the service starts its own ones. */
@@ -250,7 +265,7 @@ public final class ServerSettings {
      * {@link ServerOptions#eventLoops} has. The program ends them, after the service.
      */
     public ServerSettings withEventLoops(EventLoops loops) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth, tls,
-                documents, localFirst, loops);
+        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
+                leveeResponses, tls, documents, localFirst, loops);
     }
 }

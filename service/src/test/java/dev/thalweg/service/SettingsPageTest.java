@@ -65,6 +65,7 @@ class SettingsPageTest {
         all.put("cluster-heartbeat-pause", List.of("1500", "three heartbeats can be missing"));
         all.put("cluster-stable-time",
                 List.of("2000", "clients wait for it, and removing a node by mistake loses no edits"));
+        all.put("levee-responses", List.of("off", "scripts that were written for Thalweg expect the array"));
         all.put("config", List.of("none", "a file in the current folder could be there by accident"));
         all.put("database", List.of("none", "a folder needs no other program"));
         all.put("database-login", List.of("none", "the variables are sufficient"));

@@ -104,7 +104,7 @@ public final class Listener {
         int count = limits.getInt(Limit.REQUEST_THREADS);
         sockets = settings.socketEndpoints();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
-                new RestRoutes(store, committer, access, stored.storage()),
+                new RestRoutes(store, committer, access, stored.storage(), settings.leveeResponses()),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
                 new HealthRoute(this::health),

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,27 @@ class LeveeCasesTest {
     @TestFactory
     List<DynamicTest> accounts() throws Exception {
         return tests("accounts.txt", Serializer.JSON);
+    }
+
+    @Test
+    void scriptsCanReceiveMessagesAsFromLevee(@TempDir Path folder) throws Exception {
+        try (LeveeService other = new LeveeService(folder)) {
+            other.useLeveeResponses();
+            try (Script script = new Script(other, Serializer.JSON, "script")) {
+                script.run("""
+                        A connect
+                        B connect
+                        token T
+                        GET /deltas/fluid/$doc Bearer:$T
+                        = 200 {'value':[{'sequenceNumber':1},{'sequenceNumber':2}]}
+                        GET /deltas/fluid/$doc?from=1&to=2 Bearer:$T
+                        = 200 {'value':[{'sequenceNumber':2}]}
+                        GET /deltas/fluid/$doc?from=1&to=2 Bearer:$T json
+                        = 200 {'value':[{'sequenceNumber':1},{'sequenceNumber':2}]}
+                        GET /deltas/fluid/$doc?from=0&to=2 Basic:$T
+                        = 200 [{'sequenceNumber':1}]""".lines().toList());
+            }
+        }
     }
 
     private static List<DynamicTest> tests(String file, Serializer serializer) throws IOException {

@@ -41,7 +41,7 @@ final class LeveeService implements AutoCloseable {
 
     private final Accounts accounts;
     private final MemoryStore store = new MemoryStore();
-    private final ServerSettings complete;
+    private ServerSettings complete;
     private ThalwegServer server;
 
     /** @param folder for the accounts */
@@ -71,6 +71,12 @@ final class LeveeService implements AutoCloseable {
     void restart() throws Exception {
         server.close();
         server = start();
+    }
+
+    /** Starts again with responses for Levee's scripts. */
+    void useLeveeResponses() throws Exception {
+        complete = complete.withLeveeResponses();
+        restart();
     }
 
     String address() {

@@ -89,6 +89,9 @@ public final class ServiceCommand {
     @Mixin
     private ClusterArguments cluster = new ClusterArguments();
 
+    @Option(names = "--levee-responses", description = "Responds to GET /deltas with a Bearer token as Levee does, with an object instead of an array, for scripts that were written for Levee.")
+    private boolean leveeResponses;
+
     @Option(names = "--config", paramLabel = "FILE", description = "File with settings, each like 'max-sockets = 5000'. They can also be environment variables, such as THALWEG_MAX_SOCKETS. docs/settings.md lists all.")
     @SuppressWarnings("UnusedVariable") // read by Settings
     private @Nullable Path config;
@@ -160,6 +163,7 @@ public final class ServiceCommand {
             settings = options.settings(
                     new EntryCheck(JvmSignatures.VERIFIER, JvmSignatures.HASHING, ByzantineLimits.DEFAULT))
                     .withTls(operations.tls());
+            settings = leveeResponses ? settings.withLeveeResponses() : settings;
             options.notices(false).forEach(operations::tell);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(new CommandLine(spec == null ? CommandSpec.create() : spec),

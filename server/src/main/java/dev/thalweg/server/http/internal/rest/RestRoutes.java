@@ -50,8 +50,12 @@ public final class RestRoutes {
     private final DocumentStorage documents;
     private final RestAccess access;
     private final GitRoutes git;
+    private final boolean leveeResponses;
 
-    public RestRoutes(DocumentStore store, Committer committer, RestAccess access, DocumentStorage documents) {
+    /** @param leveeResponses whether scripts with a {@code Bearer} token receive messages as from Levee */
+    public RestRoutes(DocumentStore store, Committer committer, RestAccess access, DocumentStorage documents,
+            boolean leveeResponses) {
+        this.leveeResponses = leveeResponses;
         this.store = store;
         Writes writes = new Writes(committer);
         this.documents = documents;
@@ -164,13 +168,16 @@ public final class RestRoutes {
 
     private RestResponse deltas(RestCall call) throws Refusal, ProtocolException, StoreException {
         RestRequest request = call.request();
-        boolean levee = LeveeDialect.ofDriver(request);
+        boolean driver = LeveeDialect.ofDriver(request);
+        boolean levee = driver || leveeResponses && LeveeDialect.of(request);
         int from = request.number("from", -1);
         int to = request.number("to", Integer.MAX_VALUE);
         if (levee && to < Integer.MAX_VALUE) {
-            // Levee's driver relies on a range that includes both ends to load a document.
-            from--;
             to++;
+            if (driver) {
+                // It relies on a range that includes both ends to load a document.
+                from--;
+            }
         }
         List<LoggedMessage> messages = documents.history(key(call), from, to);
         String json = "[" + String.join(",", messages.stream().map(LoggedMessage::json).toList()) + "]";
