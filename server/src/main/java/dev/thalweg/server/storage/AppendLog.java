@@ -6,11 +6,13 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** A file with appended messages that the database has not committed yet. Not thread-safe. */
 /*
@@ -128,25 +130,47 @@ final class AppendLog implements AutoCloseable {
         byte[] all = new byte[CAPACITY];
         file.seek(0);
         file.readFully(all);
-        ByteBuffer bytes = ByteBuffer.wrap(all);
-        List<Append> appends = new ArrayList<>();
-        long first = bytes.getLong(8);
-        while (bytes.remaining() >= HEADER) {
-            int length = bytes.getInt();
-            int checksum = bytes.getInt();
-            if (bytes.getLong() != first || length <= 0 || length > bytes.remaining()) {
-                break;
-            }
-            ByteBuffer content = bytes.slice(bytes.position(), length);
-            if (checksum(first, content.duplicate()) != checksum) {
-                break;
-            }
-            while (content.hasRemaining()) {
-                appends.add(append(content));
-            }
-            bytes.position(bytes.position() + length);
+        return contents(all).appends();
+    }
+
+    /**
+     * The records of a file.
+     *
+     * @param run see {@link #run}
+     * @param afterDamage intact records of the same run that follow a damaged one
+     */
+    record Contents(long run, List<Append> appends, List<Append> afterDamage) {}
+
+    /** Reads a file without changing it. Returns null if it is missing or truncated. */
+    static @Nullable Contents read(Path path) throws IOException {
+        try {
+            byte[] all = Files.readAllBytes(path);
+            return all.length < CAPACITY ? null : contents(all);
+        } catch (NoSuchFileException e) {
+            return null;
         }
-        return appends;
+    }
+
+    private static Contents contents(byte[] all) {
+        ByteBuffer bytes = ByteBuffer.wrap(all);
+        Contents contents = new Contents(bytes.getLong(8), new ArrayList<>(), new ArrayList<>());
+        List<Append> found = contents.appends();
+        int at = 0;
+        while (contents.run() != 0 && at + HEADER <= all.length) {
+            int length = bytes.getInt(at);
+            if (bytes.getLong(at + 8) == contents.run() && length > 0 && length <= all.length - at - HEADER
+                    && checksum(contents.run(), bytes.slice(at + HEADER, length)) == bytes.getInt(at + 4)) {
+                ByteBuffer content = bytes.slice(at + HEADER, length);
+                while (content.hasRemaining()) {
+                    found.add(append(content));
+                }
+                at += HEADER + length;
+            } else {
+                found = contents.afterDamage();
+                at++;
+            }
+        }
+        return contents;
     }
 
     private static Append append(ByteBuffer content) {

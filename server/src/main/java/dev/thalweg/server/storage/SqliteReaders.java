@@ -27,12 +27,19 @@ final class SqliteReaders {
         }
     }
 
-    private final Path file;
+    /* Null if there is only one connection. */
+    private final @Nullable Path file;
     private final Deque<Reader> idle = new ArrayDeque<>();
     private boolean closed;
 
     SqliteReaders(Path file) {
         this.file = file;
+    }
+
+    /** Reads through one connection, in one thread at a time. */
+    SqliteReaders(Connection connection) {
+        file = null;
+        idle.push(new Reader(connection));
     }
 
     <T> @Nullable T read(String sql, Query<T> query) throws StoreException {
@@ -63,6 +70,9 @@ final class SqliteReaders {
             if (reader != null) {
                 return reader;
             }
+        }
+        if (file == null) {
+            throw new SQLException("another thread is reading");
         }
         return new Reader(SqliteSchema.openForReading(file));
     }

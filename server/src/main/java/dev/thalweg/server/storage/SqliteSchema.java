@@ -62,14 +62,7 @@ final class SqliteSchema {
             statement.execute("PRAGMA synchronous = FULL");
             // See Checkpoints.
             statement.execute("PRAGMA wal_autocheckpoint = 0");
-            int version;
-            try (ResultSet row = statement.executeQuery("PRAGMA user_version")) {
-                version = row.getInt(1);
-            }
-            if (version > IN_USE) {
-                throw new SQLException("the database has schema version " + version
-                        + "; this release supports versions up to " + IN_USE);
-            }
+            int version = version(connection);
             connection.setAutoCommit(false);
             if (version == 0) {
                 for (String table : TABLES) {
@@ -86,6 +79,23 @@ final class SqliteSchema {
             connection.close();
             throw e;
         }
+    }
+
+    private static int version(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("PRAGMA user_version")) {
+            int version = row.getInt(1);
+            if (version > IN_USE) {
+                throw new SQLException("the database has schema version " + version
+                        + "; this release supports versions up to " + IN_USE);
+            }
+            return version;
+        }
+    }
+
+    /** Returns whether a service uses the database or has crashed, so that it needs its {@link AppendLog}. */
+    static boolean isInUse(Connection connection) throws SQLException {
+        return version(connection) == IN_USE;
     }
 
     /** Marks a database that is complete without any other file. */

@@ -1,12 +1,16 @@
 package dev.thalweg.server.storage;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.storage.internal.FolderLock;
+import dev.thalweg.server.storage.internal.ReadOnlySqlite;
+import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * key of the log consists of document and sequence number. A second writer that circumvents the lock of the folder
  * therefore fails with its first message instead of overwriting one.
  */
-public final class SqliteStore implements ManagedStore {
+public final class SqliteStore implements ManagedStore, TransactionalStore {
+    private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
     /* Free disk space in bytes that is reserved for leave messages and for summaries in progress. */
     private static final long RESERVE = 64L * 1024 * 1024;
     private static final long CHECK_NANOS = 1_000_000_000;
@@ -36,19 +42,25 @@ public final class SqliteStore implements ManagedStore {
     private final @Nullable FolderLock lock;
     private final @Nullable WriterConnection writer;
     private final SqliteReaders readers;
+    private final UncommittedMessages uncommitted;
     private final File directory;
     private volatile long checked = System.nanoTime() - CHECK_NANOS;
     private volatile boolean full;
 
     private SqliteStore(Path directory, @Nullable FolderLock lock, @Nullable WriterConnection writer,
-            SqliteReaders readers) {
+            SqliteReaders readers, UncommittedMessages uncommitted) {
         this.directory = directory.toFile();
         this.lock = lock;
         this.writer = writer;
         this.readers = readers;
+        this.uncommitted = uncommitted;
     }
 
-    /** Opens the store in a folder, which is created if it is missing. Only one process at a time can use a folder. */
+    /**
+     * Opens the store in a folder, which is created if it is missing. Only one process at a time can use a folder.
+     *
+     * @throws StoreException also if the previous process crashed and its {@code appends.log} is missing or damaged
+     */
     public static SqliteStore open(Path directory) throws StoreException {
         FolderLock lock = null;
         try {
@@ -59,8 +71,14 @@ public final class SqliteStore implements ManagedStore {
             }
             Path file = directory.resolve("documents.sqlite");
             PrivateFolder.prepareFile(file);
+            if (Files.deleteIfExists(directory.resolve(UncommittedMessages.ACCEPT_LOSS))) {
+                LOG.log(System.Logger.Level.WARNING, "Opening {0} without checking {1}; the last edits may be lost",
+                        directory, AppendLog.NAME);
+            } else {
+                requireAppendLog(directory, file);
+            }
             WriterConnection writer = WriterConnection.open(file);
-            return new SqliteStore(directory, lock, writer, new SqliteReaders(file));
+            return new SqliteStore(directory, lock, writer, new SqliteReaders(file), UncommittedMessages.NONE);
         } catch (IOException | SQLException e) {
             throw closing(lock, new StoreException("cannot open the data in " + directory + ": " + e.getMessage(),
                     e));
@@ -80,8 +98,13 @@ public final class SqliteStore implements ManagedStore {
         if (!Files.isRegularFile(file)) {
             throw new StoreException(directory + " is not the folder of a service: it has no documents.sqlite");
         }
+        try {
+            requireAppendLog(directory, file);
+        } catch (IOException | SQLException e) {
+            throw new StoreException("cannot read: " + e.getMessage(), e);
+        }
         complete(directory);
-        SqliteStore store = new SqliteStore(directory, null, null, new SqliteReaders(file));
+        SqliteStore store = new SqliteStore(directory, null, null, new SqliteReaders(file), UncommittedMessages.NONE);
         var unused = store.documents(null, 1);
         return store;
     }
@@ -89,6 +112,28 @@ public final class SqliteStore implements ManagedStore {
     /** Returns the subfolder for the journal of local-first documents, or null if the store was opened for reading. */
     public @Nullable Path localFirstFolder() {
         return writer == null ? null : directory.toPath().resolve("local-first");
+    }
+
+    /**
+     * Returns the documents of a folder as they are now, whatever a service writes later. Nothing in the folder is
+     * changed, even if the service has crashed. One thread at a time can read; writes fail.
+     *
+     * @param database the file {@code documents.sqlite}; closed with the store
+     */
+    public static SqliteStore snapshot(ReadOnlySqlite database) throws StoreException {
+        Path directory = Objects.requireNonNull(database.file().toAbsolutePath().getParent());
+        try {
+            return new SqliteStore(directory, null, null, new SqliteReaders(database.connection()),
+                    UncommittedMessages.begin(directory, database.connection()));
+        } catch (IOException | SQLException e) {
+            throw new StoreException("cannot read " + database.file() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void requireAppendLog(Path directory, Path file) throws SQLException, IOException, StoreException {
+        try (Connection connection = SqliteSchema.openForReading(file)) {
+            var unused = UncommittedMessages.begin(directory, connection);
+        }
     }
 
     /* Waits until the service has committed its last messages, or does it if the service has crashed. */
@@ -138,6 +183,14 @@ public final class SqliteStore implements ManagedStore {
         }
     }
 
+    @Override
+    public void atomically(Work work) throws StoreException {
+        writer().together(writing -> {
+            work.run(this);
+            return true;
+        });
+    }
+
     /* The read connections do not see messages that are only in the log. */
     private void commit() throws StoreException {
         if (writer != null) {
@@ -180,35 +233,37 @@ public final class SqliteStore implements ManagedStore {
     @Override
     public @Nullable Header header(DocumentKey document) throws StoreException {
         commit();
-        return readers.read("SELECT created, checkpoint, coalesce((SELECT max(seq) FROM op WHERE document = key), 0)"
-                + " FROM document WHERE tenant = ? AND id = ?", statement -> {
+        Header header = readers.read("SELECT created, checkpoint, coalesce((SELECT max(seq) FROM op"
+                + " WHERE document = key), 0) FROM document WHERE tenant = ? AND id = ?", statement -> {
                     named(statement, document);
                     try (ResultSet row = statement.executeQuery()) {
                         return row.next() ? new Header(row.getDouble(1), row.getInt(3), row.getString(2)) : null;
                     }
                 });
+        return uncommitted.addTo(document, header);
     }
 
     @Override
     public List<LoggedMessage> messages(DocumentKey document, int after, int before, int limit)
             throws StoreException {
-        return log(document, "", after, before, limit, Long.MAX_VALUE);
+        return log(document, false, after, before, limit, Long.MAX_VALUE);
     }
 
     @Override
     public List<LoggedMessage> page(DocumentKey document, int after, int before, int limit, int characters)
             throws StoreException {
-        return log(document, "", after, before, limit, characters);
+        return log(document, false, after, before, limit, characters);
     }
 
     @Override
     public List<LoggedMessage> quorumMessages(DocumentKey document, int after, int before) throws StoreException {
-        return log(document, " AND quorum", after, before, Integer.MAX_VALUE, Long.MAX_VALUE);
+        return log(document, true, after, before, Integer.MAX_VALUE, Long.MAX_VALUE);
     }
 
-    private List<LoggedMessage> log(DocumentKey document, String condition, int after, int before, int limit,
+    private List<LoggedMessage> log(DocumentKey document, boolean quorum, int after, int before, int limit,
             long characters) throws StoreException {
         commit();
+        String condition = quorum ? " AND quorum" : "";
         List<LoggedMessage> messages = readers.read("SELECT seq, quorum, message FROM op"
                 + " WHERE document = (SELECT key FROM document WHERE tenant = ? AND id = ?)"
                 + " AND seq > ? AND seq < ?" + condition + " ORDER BY seq LIMIT ?", statement -> {
@@ -217,15 +272,24 @@ public final class SqliteStore implements ManagedStore {
                     statement.setInt(4, before);
                     statement.setInt(5, limit);
                     List<LoggedMessage> found = new ArrayList<>();
+                    long total = 0;
                     try (ResultSet row = statement.executeQuery()) {
-                        long total = 0;
                         while (row.next()) {
                             String json = row.getString(3);
                             total += json.length();
                             if (total > characters && !found.isEmpty()) {
-                                break;
+                                return found;
                             }
                             found.add(new LoggedMessage(row.getInt(1), row.getBoolean(2), json));
+                        }
+                    }
+                    for (LoggedMessage message : uncommitted.between(document, after, before)) {
+                        total += message.json().length();
+                        if (found.size() == limit || total > characters && !found.isEmpty()) {
+                            break;
+                        }
+                        if (!quorum || message.shapesQuorum()) {
+                            found.add(message);
                         }
                     }
                     return found;

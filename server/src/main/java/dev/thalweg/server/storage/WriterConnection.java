@@ -34,6 +34,8 @@ final class WriterConnection {
     private boolean complete;
     private volatile boolean uncommitted;
     private boolean closed;
+    /* Whether changes belong to a transaction that is committed later. */
+    private boolean together;
     private volatile boolean committed;
 
     /**
@@ -68,6 +70,10 @@ final class WriterConnection {
 
     /** Makes changes, which are on the disk when this method returns. */
     synchronized void write(List<StoreWrite> group) throws StoreException {
+        if (together) {
+            current().write(group);
+            return;
+        }
         var unused = attempt(writing -> {
             if (!log.fits(group)) {
                 writing.write(group);
@@ -87,12 +93,36 @@ final class WriterConnection {
 
     /** Makes a change, commits it, and returns its result. */
     synchronized <T> T change(Change<T> change) throws StoreException {
+        if (together) {
+            return change.make(current());
+        }
         return attempt(writing -> {
             T result = change.make(writing);
             commit(writing);
             // A document that was deleted may be created again, and would then get its old messages after a crash.
             access(AppendLog::clear);
             return result;
+        });
+    }
+
+    /** Makes a change that calls {@link #write} and {@link #change} any number of times, and commits it once. */
+    synchronized void together(Change<Boolean> changes) throws StoreException {
+        if (together) {
+            var unused = changes.make(current());
+            return;
+        }
+        // Otherwise a read would commit in the middle.
+        empty();
+        var unused = change(writing -> {
+            together = true;
+            try {
+                return changes.make(writing);
+            } catch (RuntimeException | Error e) {
+                writing.rollBack(e);
+                throw e;
+            } finally {
+                together = false;
+            }
         });
     }
 

@@ -1,11 +1,15 @@
 package dev.thalweg.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
+import dev.thalweg.server.storage.internal.ReadOnlySqlite;
+import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.storage.GitBlob;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens copies of a folder that were made while a store used it, like after a crash. */
 class CrashedStoreTest {
@@ -93,6 +99,105 @@ class CrashedStoreTest {
         assertThat(version(data)).isEqualTo(1);
         assertThat(data.resolve(AppendLog.NAME)).doesNotExist();
         store = SqliteStore.open(data);
+    }
+
+    /* Returns a folder whose messages are only in the log, however soon the store commits them. */
+    private Path crashWithMessages(String... texts) throws Exception {
+        store.write(List.of(new Create(KEY, List.of(), "0", 0)));
+        Path crashed = crash();
+        try (AppendLog log = AppendLog.open(crashed.resolve(AppendLog.NAME))) {
+            for (int i = 0; i < texts.length; i++) {
+                log.add(List.of(append(KEY, i + 1, texts[i])));
+            }
+        }
+        return crashed;
+    }
+
+    private static SqliteStore snapshot(Path folder) throws Exception {
+        ReadOnlySqlite database = ReadOnlySqlite.open(folder.resolve("documents.sqlite"));
+        try {
+            return SqliteStore.snapshot(database);
+        } catch (StoreException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing", "truncated", "damaged"})
+    void needsTheLogUnlessItsLossIsAccepted(String problem) throws Exception {
+        Path crashed = crashWithMessages("first", "second", "third");
+        Path log = crashed.resolve(AppendLog.NAME);
+        String bytes = Files.readString(log, StandardCharsets.ISO_8859_1);
+        switch (problem) {
+            case "missing" -> Files.delete(log);
+            case "truncated" -> Files.writeString(log, "");
+            default -> Files.writeString(log, bytes.replace("second", "sekond"), StandardCharsets.ISO_8859_1);
+        }
+        // Twice, because the first attempt must not create an empty file that the second one accepts.
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> SqliteStore.open(crashed)).hasMessageStartingWith(log + " is ")
+                    .hasMessageContaining(problem);
+        }
+        assertThatThrownBy(() -> SqliteStore.openForReading(crashed)).hasMessageContaining(problem);
+        assertThatThrownBy(() -> snapshot(crashed)).hasMessageContaining(problem);
+        Path accepted = Files.createFile(crashed.resolve("accept-lost-edits"));
+        try (SqliteStore restarted = SqliteStore.open(crashed)) {
+            assertThat(restarted.header(KEY).headSequenceNumber()).isEqualTo(problem.equals("damaged") ? 1 : 0);
+        }
+        assertThat(accepted).doesNotExist();
+    }
+
+    @Test
+    void isReadWithoutBeingChanged() throws Exception {
+        Path crashed = crashWithMessages("first", "second", "third");
+        Map<Path, byte[]> before = new HashMap<>();
+        for (String name : List.of("documents.sqlite", "documents.sqlite-wal", AppendLog.NAME)) {
+            before.put(crashed.resolve(name), Files.readAllBytes(crashed.resolve(name)));
+        }
+        try (SqliteStore reader = snapshot(crashed)) {
+            assertThat(reader.header(KEY).headSequenceNumber()).isEqualTo(3);
+            assertThat(reader.messages(KEY, 1, 9, 1)).extracting(LoggedMessage::json).containsExactly("second");
+            assertThat(reader.page(KEY, 0, 9, 9, 11)).hasSize(2);
+        }
+        for (Map.Entry<Path, byte[]> file : before.entrySet()) {
+            assertThat(Files.mismatch(file.getKey(), Files.write(directory.resolve("before"), file.getValue())))
+                    .as("%s", file.getKey()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void snapshotsDoNotChange() throws Exception {
+        store.write(List.of(new Create(KEY, List.of(), "0", 0)));
+        store.write(List.of(append(KEY, 1, "first")));
+        try (SqliteStore reader = snapshot(data)) {
+            store.write(List.of(append(KEY, 2, "second")));
+            store.delete(KEY);
+            assertThat(reader.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json).containsExactly("first");
+        }
+    }
+
+    @Test
+    void hasAllOfATransactionOrNothing() throws Exception {
+        store.write(List.of(new Create(KEY, List.of(), "0", 0)));
+        store.write(List.of(append(KEY, 1, "first")));
+        TransactionalStore.Work changes = changed -> {
+            changed.replaceLog(KEY, List.of(new LoggedMessage(7, false, "seventh")));
+            changed.write(List.of(append(KEY, 8, "eighth")));
+        };
+        assertThatThrownBy(() -> store.atomically(changed -> {
+            changes.run(changed);
+            assertThat(changed.header(KEY)).isNotNull();
+            throw new IllegalStateException("interrupted");
+        })).hasMessage("interrupted");
+        try (SqliteStore restarted = SqliteStore.open(crash())) {
+            assertThat(restarted.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json).containsExactly("first");
+        }
+        store.atomically(changes);
+        try (SqliteStore restarted = SqliteStore.open(crash())) {
+            assertThat(restarted.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json)
+                    .containsExactly("seventh", "eighth");
+        }
     }
 
     @Test

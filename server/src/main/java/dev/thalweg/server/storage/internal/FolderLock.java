@@ -1,4 +1,4 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,7 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The right to write to a folder, which only one store in one process can have. */
-final class FolderLock implements AutoCloseable {
+public final class FolderLock implements AutoCloseable {
+    /** The file that is locked. */
+    public static final String NAME = "thalweg.lock";
+
     /*
      * The folders of this process. Closing a second channel of a locked file would release the lock of the first, so such
      * a channel must not be opened.
@@ -26,7 +29,7 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** Returns the lock of a folder, or null if another store has it. */
-    static @Nullable FolderLock take(Path directory) throws IOException {
+    public static @Nullable FolderLock take(Path directory) throws IOException {
         Path folder = directory.toRealPath();
         if (!TAKEN.add(folder)) {
             return null;
@@ -34,8 +37,7 @@ final class FolderLock implements AutoCloseable {
         FileChannel file = null;
         boolean taken = false;
         try {
-            file = FileChannel.open(folder.resolve("thalweg.lock"), StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE);
+            file = FileChannel.open(folder.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock lock = file.tryLock();
             taken = lock != null;
             return taken ? new FolderLock(folder, file) : null;
