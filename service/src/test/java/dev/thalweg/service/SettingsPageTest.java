@@ -30,7 +30,11 @@ class SettingsPageTest {
             | `--registration` | `THALWEG_REGISTRATION=true` | `registration = true` |
             | `--tenant a:1 --tenant b:2` | `THALWEG_TENANT="a:1 b:2"` | a line for each |
 
-            - In the file, a value is the rest of its line, without quotes. Lines that begin with `#` are comments.
+            - In the file, a value is the rest of its line. Lines that begin with `#` or `;` are comments.
+            - Quotes around a value and a comment after it are removed, unless the value is valid with them. So they are part
+              of secrets, of `tenant` and of the folder `data`, and a warning names the line.
+            - Times and sizes can have units: `ms`, `s`, `min`, `h` and `d`; `kB`, `MB` and `GB`; `KiB`, `MiB` and `GiB`.
+              A switch is `true` or `on`, `false` or `off`.
             - `NAME_FILE` or `NAME-file` names a file that contains the value, for example
               `THALWEG_ADMINISTRATOR_KEY_FILE=/run/secrets/key`.
             - The service does not start with an unknown or invalid setting, and names a similar one.
@@ -106,7 +110,7 @@ class SettingsPageTest {
         Settings.SECRETS.forEach((name, meaning) -> page.append("| `").append(name).append("` | ").append(meaning)
                 .append(" |\n"));
         page.append("\n## Limits\n\n[Limits](limits.md) describes what clients observe at each of them."
-                + " Times are set in milliseconds, sizes in bytes.\n\n| setting | default | reason for the default |\n| --- | --- | --- |\n");
+                + " Without a unit, times are milliseconds and sizes are bytes.\n\n| setting | default | reason for the default |\n| --- | --- | --- |\n");
         for (String limit : limits) {
             List<String> cells = new ArrayList<>(List.of(limit.split(" \\| ")));
             page.append(String.join(" | ", cells.subList(0, 3))).append(" |\n");

@@ -1,19 +1,24 @@
 package dev.thalweg.service.settings;
 
 import dev.thalweg.server.Limit;
+import dev.thalweg.service.settings.internal.Punctuation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -34,6 +39,7 @@ public final class Settings {
     public static final String CONFIG = "config";
 
     private static final String FILE = "-file";
+    private static final Pattern LINE = Pattern.compile("\\h*([^=:\\h]+)\\h*=(.*)", Pattern.DOTALL);
     private static final Pattern LOGIN_SECRET = Pattern.compile("login-secret-.+|login-.+-(client|secret)");
     /* Options that are not settings: they change limits, which are settings themselves, or end the program. */
     private static final List<String> OTHER = List.of("help", "version", "limit", "rate");
@@ -52,6 +58,7 @@ public final class Settings {
     private final Map<String, OptionSpec> options = new TreeMap<>();
     private final Map<String, String> environment;
     private final Map<String, List<Value>> values = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /**
      * @param command the command that starts the service
@@ -101,11 +108,12 @@ public final class Settings {
         } catch (IllegalArgumentException e) {
             return report(String.valueOf(e.getMessage()), command);
         }
+        warnings.forEach(command.getErr()::println);
         secrets.accept(Map.copyOf(environment));
         return command.execute(complete.toArray(new String[0]));
     }
 
-    /* Replaces --max-body 1000 by --limit=max-body=1000. */
+    /* Replaces --max-body 1kB by --limit=max-body=1000, and removes the units of other options. */
     private List<String> withLimits(String[] arguments) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < arguments.length; i++) {
@@ -113,29 +121,40 @@ public final class Settings {
             int equals = argument.indexOf('=');
             String name = argument.startsWith("--") ? argument.substring(2, equals < 0 ? argument.length() : equals)
                     : "";
-            if (!isLimit(name)) {
+            OptionSpec option = name.isEmpty() ? null : command.getCommandSpec().findOption(name);
+            if (isLimit(name)) {
+                if (equals < 0 && ++i == arguments.length) {
+                    throw new IllegalArgumentException("--" + name + " needs a value");
+                }
+                all.add(limit(name, new Value(equals < 0 ? arguments[i] : argument.substring(equals + 1), "")));
+            } else if (option != null && option.arity().min() > 0 && equals >= 0) {
+                all.add("--" + name + "=" + Values.withoutUnit(name, option, argument.substring(equals + 1)));
+            } else if (option != null && option.arity().min() > 0 && i + 1 < arguments.length
+                    && !arguments[i + 1].startsWith("--")) {
                 all.add(argument);
-            } else if (equals >= 0) {
-                all.add(limit(name, new Value(argument.substring(equals + 1), "")));
-            } else if (++i < arguments.length) {
-                all.add(limit(name, new Value(arguments[i], "")));
+                all.add(Values.withoutUnit(name, option, arguments[++i]));
             } else {
-                throw new IllegalArgumentException("--" + name + " needs a value");
+                all.add(argument);
             }
         }
         return all;
     }
 
     private boolean isLimit(String name) {
-        return !options.containsKey(name) && Stream.of(Limit.values()).anyMatch(limit -> limit.label().equals(name));
+        return !options.containsKey(name) && Values.isLimit(name);
     }
 
     private static String limit(String name, Value value) {
-        if (!value.text().matches("\\d{1,18}")) {
-            throw new IllegalArgumentException("--" + name + " must be a number, was '" + value.text() + "'"
-                    + (value.source().isEmpty() ? "" : " (" + value.source() + ")"));
+        return "--limit=" + name + "=" + withoutUnit(name, null, value);
+    }
+
+    private static String withoutUnit(String name, @Nullable OptionSpec option, Value value) {
+        try {
+            return Values.withoutUnit(name, option, value.text());
+        } catch (IllegalArgumentException e) {
+            throw value.source().isEmpty() ? e
+                    : new IllegalArgumentException(e.getMessage() + " (" + value.source() + ")", e);
         }
-        return "--limit=" + name + "=" + value.text();
     }
 
     private List<String> complete(List<String> arguments) {
@@ -149,10 +168,12 @@ public final class Settings {
         }
         Path file = given.matchedOptionValue("--" + CONFIG, null);
         String variable = environment.getOrDefault(Names.variable(CONFIG), "");
+        // Before the secrets of the file are added to them.
+        Map<String, String> variables = new TreeMap<>(environment);
         if (file != null || !variable.isEmpty()) {
-            readFile(file == null ? Path.of(variable) : file);
+            readFile(file == null ? existing(variable) : file);
         }
-        readVariables();
+        readVariables(variables);
         List<String> added = new ArrayList<>();
         Map<String, OptionSpec> own = options(last.commandSpec());
         for (Map.Entry<String, List<Value>> setting : values.entrySet()) {
@@ -172,11 +193,11 @@ public final class Settings {
 
     private static List<String> flag(String name, OptionSpec option, Value value) {
         if (option.arity().max() > 0) {
-            return List.of("--" + name + "=" + value.text());
+            return List.of("--" + name + "=" + withoutUnit(name, option, value));
         }
-        return switch (value.text()) {
-            case "true" -> List.of("--" + name);
-            case "false" -> List.of();
+        return switch (value.text().toLowerCase(Locale.ROOT)) {
+            case "true", "on" -> List.of("--" + name);
+            case "false", "off" -> List.of();
             default -> throw new IllegalArgumentException(name + " must be true or false, was '" + value.text() + "' ("
                     + value.source() + ")");
         };
@@ -188,29 +209,34 @@ public final class Settings {
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             String source = file + ", line " + (i + 1);
-            int equals = line.indexOf('=');
-            if (equals > 0) {
-                add(line.substring(0, equals).strip(), List.of(line.substring(equals + 1).strip()), source, true);
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
+            if (Punctuation.isComment(line)) {
+                continue;
+            }
+            Matcher setting = LINE.matcher(line);
+            if (!setting.matches()) {
                 // The line is not repeated, because it may contain a secret.
                 throw new IllegalArgumentException(source + ": a setting must be like 'max-sockets = 5000'");
             }
+            add(setting.group(1), List.of(setting.group(2).strip()), source, true);
         }
         values.forEach((name, all) -> export(name, all, false));
     }
 
-    private void readVariables() {
+    private void readVariables(Map<String, String> variables) {
         Map<String, List<Value>> fromFile = new LinkedHashMap<>(values);
         values.clear();
-        for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
             String name = variable.getKey();
             String value = variable.getValue();
             if (name.startsWith(Names.PREFIX) && !value.isBlank()
                     && !KUBERNETES.matcher(name + "=" + value).matches()) {
                 String setting = Names.ofVariable(name);
                 OptionSpec option = options.get(setting);
-                add(setting, option != null && option.isMultiValue() ? List.of(value.strip().split("\\s+"))
-                        : List.of(value), "variable " + name, false);
+                String source = "variable " + name;
+                // An environment file of Docker keeps the quotes around a list.
+                add(setting, option != null && option.isMultiValue()
+                        ? List.of(meant(setting, value.strip(), source).split("\\s+"))
+                        : List.of(value), source, false);
             }
         }
         values.forEach((name, all) -> export(name, all, true));
@@ -233,7 +259,7 @@ public final class Settings {
         List<String> all = texts;
         if (!isKnown(name) && name.endsWith(FILE) && isKnown(name.substring(0, name.length() - FILE.length()))) {
             setting = name.substring(0, name.length() - FILE.length());
-            all = TextFile.lines(Path.of(texts.get(0))).stream().map(String::strip).filter(line -> !line.isEmpty())
+            all = TextFile.lines(existing(texts.get(0))).stream().map(String::strip).filter(line -> !line.isEmpty())
                     .toList();
         }
         if (!isKnown(setting)) {
@@ -242,12 +268,30 @@ public final class Settings {
                     + (closest.isEmpty() ? "" : "; did you mean " + (file ? closest : Names.variable(closest)) + "?"));
         }
         List<Value> known = values.computeIfAbsent(setting, absent -> new ArrayList<>());
-        all.forEach(text -> known.add(new Value(text, source)));
+        for (String text : all) {
+            known.add(new Value(meant(setting, text, source), source));
+        }
         OptionSpec option = options.get(setting);
         if (known.size() != 1 && (option == null || !option.isMultiValue())) {
             throw new IllegalArgumentException(source + ": " + setting + " needs exactly one value"
                     + (known.size() > 1 ? ", but was set before (" + known.get(0).source() + ")" : ""));
         }
+    }
+
+    /* Removes quotes and a comment, unless the value is valid with them. */
+    private String meant(String name, String text, String source) {
+        if (!isSecret(name) && !Values.isLiteral(name, options.get(name), text)) {
+            return Punctuation.remove(text.replaceFirst("^\\h+", ""));
+        }
+        String warning = Punctuation.warning(source, name, text);
+        if (warning != null) {
+            warnings.add(warning);
+        }
+        return text;
+    }
+
+    private static Path existing(String file) {
+        return Path.of(Values.exists(file, false) ? file : Punctuation.remove(file));
     }
 
     private boolean isKnown(String name) {

@@ -3,11 +3,13 @@ package dev.thalweg.service.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.cli.ServiceOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,9 @@ class SettingsTest {
 
         @Option(names = "--registration")
         private boolean registration;
+
+        @Option(names = "--drain-time", paramLabel = "SECONDS")
+        private int drainSeconds;
 
         private @Nullable String copied;
 
@@ -98,6 +103,65 @@ class SettingsTest {
     }
 
     @Test
+    void acceptsTheDefaultsAsTheManualPrintsThem() throws Exception {
+        List<String> rows = Files.readAllLines(Path.of("../docs/limits.md"));
+        List<String> lines = new ArrayList<>();
+        for (Limit limit : Limit.values()) {
+            lines.add(limit.label() + " = " + rows.stream().filter(row -> row.startsWith("| `" + limit.label() + "` "))
+                    .findFirst().orElseThrow().split(" \\| ", -1)[1]);
+        }
+        assertThat(run(Map.of(), "--config", file(lines.toArray(new String[0])))).as(errors.toString()).isZero();
+        for (Limit limit : Limit.values()) {
+            assertThat(program.service.limits().get(limit)).as(limit.label())
+                    .isEqualTo(ResourceLimits.DEFAULT.get(limit));
+        }
+    }
+
+    @Test
+    void readsUnitsEverywhere() throws Exception {
+        assertThat(run(Map.of("THALWEG_ANSWER_TIME", "1.5min"), "--max-body", "2MB", "--limit=max-frame=1KiB",
+                "--config", file("drain-time = 2m", "quota = acme:tenant-bytes=1GiB"))).as(errors.toString()).isZero();
+        assertThat(List.of(Limit.ANSWER_TIME, Limit.MAX_BODY, Limit.MAX_FRAME)).map(program.service.limits()::get)
+                .containsExactly(90_000L, 2_000_000L, 1024L);
+        assertThat(program.service.limits().get(Limit.TENANT_BYTES, "acme")).isEqualTo(1L << 30);
+        assertThat(program.drainSeconds).isEqualTo(120);
+        for (String line : List.of("max-body = 64M", "max-body = 30s", "max-pull = 1.000", "max-pull = 1,5",
+                "answer-time = 1.000 s", "drain-time = 500ms", "max-body = 99999999999 TiB")) {
+            errors.getBuffer().setLength(0);
+            assertThat(run(Map.of(), "--config", file(line))).isEqualTo(2);
+            assertThat(errors.toString()).contains("was '" + line.split(" = ", -1)[1] + "'", "line 1");
+        }
+    }
+
+    @Test
+    void removesQuotesAndCommentsFromValuesThatAreInvalidWithThem() throws Exception {
+        Path key = Files.writeString(folder.resolve("key"), "secret");
+        assertThat(run(Map.of("THALWEG_MAX_PUSH", "\"7\""), "--config", file("# max-pull = 1", "  ;max-pull = 2",
+                "max-pull = '3' # few", "answer-time = 30s\t# was 1 = 2", "registration = \"on\"",
+                "login-file = “a # b”", "pages = \"" + folder + "\"", "database-password-file = " + key + " # new")))
+                .isZero();
+        assertThat(errors.toString()).isEmpty();
+        assertThat(List.of(Limit.MAX_PUSH, Limit.MAX_PULL, Limit.ANSWER_TIME)).map(program.service.limits()::get)
+                .containsExactly(7L, 3L, 30_000L);
+        assertThat(program.registration).isTrue();
+        assertThat(program.login).isEqualTo("a # b");
+        assertThat(secrets).containsEntry("THALWEG_DATABASE_PASSWORD", "secret");
+    }
+
+    @Test
+    void keepsThemInPathsAndSecretsWithAWarning() throws Exception {
+        String file = file("data = \"disk\"", "tenant = a:hunter2 # old", "database-password = 'hunter2' # new",
+                "administrator-key = hunter#2");
+        assertThat(run(Map.of(), "--config", file)).isZero();
+        assertThat(program.service.data()).isEqualTo(Path.of("\"disk\""));
+        assertThat(program.service.keys()).containsEntry("a", List.of("hunter2 # old"));
+        assertThat(secrets).containsEntry("THALWEG_DATABASE_PASSWORD", "'hunter2' # new");
+        assertThat(errors.toString()).hasLineCount(3).doesNotContain("hunter").contains(
+                file + ", line 1: the quotes are part of the value of data", "line 2: what looks like a comment is",
+                "line 3: the quotes and the comment are");
+    }
+
+    @Test
     void readsSeveralValues() throws Exception {
         assertThat(run(Map.of("THALWEG_TENANT", "a:1 b:2"))).isZero();
         assertThat(program.service.keys()).isEqualTo(Map.of("a", List.of("1"), "b", List.of("2")));
@@ -131,7 +195,7 @@ class SettingsTest {
         fails(file + ", line 2: there is no setting 'max_body'; did you mean max-body?", Map.of(), "--config", file);
         fails("There is no option '--max-bdy'; did you mean --max-body?", Map.of(), "--max-bdy=1");
         fails("There is no command 'cpoy'; did you mean copy?", Map.of(), "cpoy");
-        fails("--max-body must be a number, was 'x' (variable THALWEG_MAX_BODY)", Map.of("THALWEG_MAX_BODY", "x"));
+        fails("--max-pull must be a number, was 'x' (variable THALWEG_MAX_PULL)", Map.of("THALWEG_MAX_PULL", "x"));
         fails("max-body must be at least 1, was 0 (variable THALWEG_MAX_BODY)", Map.of("THALWEG_MAX_BODY", "0"));
         fails("Invalid value for option '--port': 'x' is not an int (variable THALWEG_PORT)",
                 Map.of("THALWEG_PORT", "x"));

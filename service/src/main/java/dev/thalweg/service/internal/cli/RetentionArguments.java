@@ -3,16 +3,13 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.operations.Metrics;
 import dev.thalweg.service.retention.Retention;
+import dev.thalweg.service.settings.internal.Quantities;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for the deletion of old data. */
 final class RetentionArguments {
-    private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})([dhms])");
-
     @Option(names = "--retention", paramLabel = "TIME", description = "Deletes operations, summaries and uploads that are older than this, such as 30d, 12h or 90m, and that the document no longer needs.")
     private @Nullable String retention;
 
@@ -26,22 +23,16 @@ final class RetentionArguments {
     }
 
     private @Nullable Duration time() {
-        if (retention == null) {
+        if (retention == null || retention.equals("forever")) {
             return null;
         }
-        Matcher time = TIME.matcher(retention);
-        if (!time.matches()) {
+        Long millis = Quantities.millis(retention);
+        if (millis == null || millis < 1000) {
             throw new IllegalArgumentException(
                     "--retention must be a number of days, hours, minutes or seconds, such as 30d, 12h, 90m or 45s, was '"
                             + retention + "'");
         }
-        long number = Long.parseLong(time.group(1));
-        return switch (time.group(2)) {
-            case "d" -> Duration.ofDays(number);
-            case "h" -> Duration.ofHours(number);
-            case "m" -> Duration.ofMinutes(number);
-            default -> Duration.ofSeconds(number);
-        };
+        return Duration.ofMillis(millis);
     }
 
     /** Starts to delete old data. Closing the result ends this. */
