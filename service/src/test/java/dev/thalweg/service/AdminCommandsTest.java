@@ -1,7 +1,10 @@
 package dev.thalweg.service;
 
+import static dev.thalweg.service.CommandResult.ends;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.DocumentKey;
@@ -15,10 +18,13 @@ import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +46,12 @@ class AdminCommandsTest {
     }
 
     private static LoggedMessage noop(int number) {
-        return new LoggedMessage(number, false, "{\"clientId\":null,\"clientSequenceNumber\":-1,\"contents\":null,"
+        return noop(number, "Zoë \\\"😀");
+    }
+
+    static LoggedMessage noop(int number, String text) {
+        return new LoggedMessage(number, false, "{\"clientId\":null,\"clientSequenceNumber\":-1,"
+                + "\"contents\":{\"text\":\"" + text + "\",\"number\":1.50},"
                 + "\"minimumSequenceNumber\":0,\"referenceSequenceNumber\":-1,\"sequenceNumber\":" + number
                 + ",\"timestamp\":1,\"type\":\"noop\"}");
     }
@@ -72,6 +83,77 @@ class AdminCommandsTest {
         }
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .matches("https://docs.example.org/x/console/#code=[\\w-]{43}\\R");
+    }
+
+    private String export() throws Exception {
+        ends(0, "export", folder.resolve("data"), PLAN, folder.resolve("plan.json"));
+        return Files.readString(folder.resolve("plan.json"));
+    }
+
+    private String imported(int status, byte[] file, String id) throws Exception {
+        return ends(status, "import", folder.resolve("data"), Files.write(folder.resolve("saved.json"), file), "--as",
+                "acme/" + id);
+    }
+
+    @Test
+    void importsTheSameJsonInAnyLayout() throws Exception {
+        String file = export();
+        String sorted = CanonicalJson.of(JsonValue.parse(file));
+        List<byte[]> forms = new ArrayList<>();
+        for (String text : List.of(file.replace("\n", ""), file.replace(",\"", " ,\r\n\t\""), sorted,
+                file.replace("ë", "\\u00EB"), "\uFEFF" + file)) {
+            forms.add(text.getBytes(StandardCharsets.UTF_8));
+        }
+        for (Charset wide : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            forms.add(file.getBytes(wide));
+            forms.add(("\uFEFF" + file).getBytes(wide));
+        }
+        for (int i = 0; i < forms.size(); i++) {
+            assertThat(imported(0, forms.get(i), "form" + i)).contains("Created");
+        }
+        assertThat(imported(0, forms.get(0), "form0")).contains("already, with the contents of the file");
+        try (SqliteStore store = SqliteStore.open(folder.resolve("data"))) {
+            for (int i = 0; i < forms.size(); i++) {
+                List<LoggedMessage> messages = store.messages(new DocumentKey("acme", "form" + i), 0, 9, 9);
+                assertThat(messages).hasSize(2);
+                assertThat(CanonicalJson.of(JsonValue.parse(messages.get(1).json())))
+                        .isEqualTo(CanonicalJson.of(JsonValue.parse(noop(2).json())));
+            }
+        }
+    }
+
+    @Test
+    void rejectsDamagedFiles() throws Exception {
+        String file = export();
+        String earlier = file.replaceFirst(",\"sha256\":\"\\w+\"", "");
+        Map<String, String> reasons = Map.of(file.replace("Zoë", "Zoe"), "do not match the checksum",
+                earlier.replaceFirst("(\"blob\",\"base64\":\").", "$1A"), "is missing or was changed",
+                earlier.replace("\"objects\":[", "\"objects\":[{\"kind\":\"blob\",\"base64\":\"AA==\"},"),
+                "nothing refers to", file.substring(0, file.length() - 2), "is incomplete", file + file,
+                "continues after", file.replace("\"objects\":", "objects:"), "not valid JSON in line 4",
+                "{\"count\":5}", "only has the values");
+        for (Map.Entry<String, String> damaged : reasons.entrySet()) {
+            assertThat(imported(1, damaged.getKey().getBytes(StandardCharsets.UTF_8), "new")).contains("saved.json",
+                    damaged.getValue());
+        }
+        assertThat(imported(1, file.getBytes(StandardCharsets.ISO_8859_1), "new")).contains("UTF-8 or UTF-16");
+        assertThat(imported(0, earlier.getBytes(StandardCharsets.UTF_8), "new")).contains("Created");
+    }
+
+    @Test
+    void createsNothingForMistypedNames() throws Exception {
+        Path missing = folder.resolve("dta");
+        assertThat(ends(1, "delete", missing, PLAN)).contains(missing + " is not the folder of a service");
+        assertThat(ends(1, "import", missing, folder.resolve("none.json"))).contains("none.json does not exist");
+        assertThat(missing).doesNotExist();
+        for (String url : List.of("mysql://ada:hunter2@127.0.0.1/db", "postgres:/ada:hunter2@127.0.0.1/db",
+                "\"postgres://ada:hunter2@127.0.0.1/db\"", "host=127.0.0.1 password = hunter2",
+                "ada:hunter2@127.0.0.1/db")) {
+            assertThat(ends(2, "copy", folder.resolve("data"), url)).doesNotContain("hunter2");
+            assertThat(ends(2, "backup", folder.resolve("data"), url)).doesNotContain("hunter2");
+            assertThat(ends(2, "--data", url)).doesNotContain("hunter2");
+        }
+        assertThat(ends(2, "backup", folder.resolve("data"), "")).contains("must not be empty");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.copy.internal.DocumentReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +26,7 @@ public final class DocumentComparison {
 
     /** Returns a description of each document that is not the same in both stores; none if all are. */
     public List<String> differences() throws StoreException {
-        List<DocumentKey> documents = DocumentCopy.documents(one);
+        List<DocumentKey> documents = DocumentReader.documents(one);
         List<String> differences = new ArrayList<>();
         for (DocumentKey document : documents) {
             String difference = difference(document);
@@ -33,7 +34,7 @@ public final class DocumentComparison {
                 differences.add(document + ": " + difference);
             }
         }
-        for (DocumentKey document : DocumentCopy.documents(other)) {
+        for (DocumentKey document : DocumentReader.documents(other)) {
             if (one.header(document) == null) {
                 differences.add(document + ": only one store has it");
             }
@@ -49,7 +50,7 @@ public final class DocumentComparison {
             return "the refs differ: " + one.refs(document) + " and " + other.refs(document);
         }
         // One of them may have deleted old messages.
-        int head = Math.max(deleted(one, document), deleted(other, document));
+        int head = Math.max(new DocumentReader(one, document).deleted(), new DocumentReader(other, document).deleted());
         List<LoggedMessage> page;
         do {
             page = one.page(document, head, Integer.MAX_VALUE, PAGE, PAGE_CHARACTERS);
@@ -59,11 +60,6 @@ public final class DocumentComparison {
             head = page.isEmpty() ? head : page.get(page.size() - 1).sequenceNumber();
         } while (!page.isEmpty());
         return objects(document);
-    }
-
-    private static int deleted(ManagedStore store, DocumentKey document) throws StoreException {
-        List<LoggedMessage> first = store.messages(document, -1, Integer.MAX_VALUE, 1);
-        return first.isEmpty() ? 0 : first.get(0).sequenceNumber() - 1;
     }
 
     /* The other store may have old objects that one has deleted. */

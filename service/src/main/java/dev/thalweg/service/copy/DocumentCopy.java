@@ -6,27 +6,32 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.storage.GitObject;
+import dev.thalweg.server.storage.internal.TransactionalStore;
+import dev.thalweg.server.storage.internal.TransactionalStore.Work;
+import dev.thalweg.service.copy.internal.DocumentReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the service documents of one store to another. An interrupted copy can be repeated: it continues where it
- * ended. The source may be in use; then each document is copied as it is when its turn comes.
+ * ended. In SQLite and PostgreSQL, each document is written in one transaction. The source may be in use; then each
+ * document is copied as it is when its turn comes.
+ *
+ * <p>A damaged document is reported. Its intact parts are copied only if the target does not have it yet.
  */
 /*
  * The refs of a document are read first, and written last: its latest summary refers to objects that exist already, and
  * to messages that are in the log.
  */
 public final class DocumentCopy {
-    private static final int PAGE = 2000;
-    private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
-    private static final int OBJECT_BYTES = 4 * 1024 * 1024;
+    /** Rolls back the transaction of a damaged document. */
+    private static final class DamagedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     private final ManagedStore source;
     private final ManagedStore target;
@@ -41,29 +46,17 @@ public final class DocumentCopy {
 
     /** Copies all documents. */
     public void run() throws StoreException {
-        List<DocumentKey> documents = documents(source);
+        List<DocumentKey> documents = DocumentReader.documents(source);
         progress.total(documents.size());
         for (DocumentKey document : documents) {
             copy(document);
         }
     }
 
-    /** Returns the documents of a store. */
-    static List<DocumentKey> documents(ManagedStore store) throws StoreException {
-        List<DocumentKey> documents = new ArrayList<>();
-        List<DocumentKey> page;
-        do {
-            page = store.documents(documents.isEmpty() ? null : documents.get(documents.size() - 1), PAGE);
-            documents.addAll(page);
-        } while (!page.isEmpty());
-        return documents;
-    }
-
     private void copy(DocumentKey document) throws StoreException {
         Map<String, String> refs = source.refs(document);
         Header header = source.header(document);
-        String latest = refs.get(document.documentId());
-        if (header == null || latest == null) {
+        if (header == null) {
             progress.skipped(document.toString(), "it was deleted meanwhile");
             return;
         }
@@ -73,14 +66,68 @@ public final class DocumentCopy {
             progress.skipped(document.toString(), conflict);
             return;
         }
+        DocumentReader reader = new DocumentReader(source, document);
+        Work work = store -> copy(reader, document, header, existing, refs, store);
+        boolean copied = true;
+        try {
+            if (target instanceof TransactionalStore transactional) {
+                transactional.atomically(work);
+            } else {
+                work.run(target);
+            }
+        } catch (DamagedException e) {
+            copied = false;
+        }
+        reader.damage().forEach(damage -> progress.damaged(document.toString(), damage));
+        if (copied) {
+            progress.copied(document.toString(),
+                    header.headSequenceNumber() - (existing == null ? 0 : existing.headSequenceNumber()));
+        } else {
+            progress.skipped(document.toString(), "it is damaged");
+        }
+    }
+
+    private static void copy(DocumentReader reader, DocumentKey document, Header header, @Nullable Header existing,
+            Map<String, String> refs, ManagedStore target) throws StoreException {
+        List<String> ids = reader.ids();
+        reader.checkSummary(ids);
+        String latest = refs.get(document.documentId());
+        if (latest == null) {
+            throw new DamagedException();
+        }
+        Map<String, String> known = Map.of(document.documentId(), latest);
         if (existing == null) {
             target.write(List.of(new StoreWrite.Create(document, List.of(), latest, header.created())));
+        } else {
+            known = target.refs(document);
+            ids.removeAll(new HashSet<>(new DocumentReader(target, document).ids()));
         }
-        copyObjects(document);
+        reader.readObjects(ids, objects -> target.write(List.of(new StoreWrite.Put(document, objects))));
         int head = existing == null ? 0 : existing.headSequenceNumber();
-        copyMessages(document, head, header.headSequenceNumber());
-        finish(document, header, existing, refs);
-        progress.copied(document.toString(), header.headSequenceNumber() - head);
+        int start = Math.max(head, reader.deleted());
+        boolean complete = reader.readMessages(start, header.headSequenceNumber(), page -> {
+            if (start > head && page.get(0).sequenceNumber() == start + 1) {
+                target.replaceLog(document, page);
+            } else {
+                target.write(List.of(new StoreWrite.Append(document, page, null, null)));
+            }
+        });
+        if (!complete || existing != null && !reader.damage().isEmpty()) {
+            throw new DamagedException();
+        }
+        List<StoreWrite> writes = new ArrayList<>();
+        boolean moved = !latest.equals(known.get(document.documentId()));
+        if (moved || existing == null || !Objects.equals(header.checkpoint(), existing.checkpoint())) {
+            writes.add(new StoreWrite.Append(document, List.of(), header.checkpoint(), moved ? latest : null));
+        }
+        for (Map.Entry<String, String> ref : refs.entrySet()) {
+            if (!ref.getKey().equals(document.documentId()) && !ref.getValue().equals(known.get(ref.getKey()))) {
+                writes.add(new StoreWrite.SetRef(document, ref.getKey(), ref.getValue()));
+            }
+        }
+        if (!writes.isEmpty()) {
+            target.write(writes);
+        }
     }
 
     private @Nullable String conflict(DocumentKey document, Header header, Header existing) throws StoreException {
@@ -94,74 +141,5 @@ public final class DocumentCopy {
         }
         int newer = existing.headSequenceNumber() - header.headSequenceNumber();
         return newer > 0 ? "the target has " + newer + " newer operations" : null;
-    }
-
-    private void copyObjects(DocumentKey document) throws StoreException {
-        String after = "";
-        while (true) {
-            List<String> ids = source.objects(document, after, PAGE);
-            if (ids.isEmpty()) {
-                return;
-            }
-            String last = ids.get(ids.size() - 1);
-            Set<String> known = new HashSet<>(target.objects(document, after, PAGE));
-            copyObjects(document, ids.stream().filter(id -> !known.contains(id)).toList());
-            after = last;
-        }
-    }
-
-    private void copyObjects(DocumentKey document, List<String> ids) throws StoreException {
-        List<GitObject> objects = new ArrayList<>();
-        long bytes = 0;
-        for (String id : ids) {
-            GitObject object = source.object(document, id);
-            if (object != null) {
-                objects.add(object);
-                bytes += object.body().length;
-            }
-            if (bytes >= OBJECT_BYTES) {
-                target.write(List.of(new StoreWrite.Put(document, objects)));
-                objects.clear();
-                bytes = 0;
-            }
-        }
-        if (!objects.isEmpty()) {
-            target.write(List.of(new StoreWrite.Put(document, objects)));
-        }
-    }
-
-    private void copyMessages(DocumentKey document, int from, int to) throws StoreException {
-        int head = from;
-        while (head < to) {
-            List<LoggedMessage> page = source.page(document, head, to + 1, PAGE, PAGE_CHARACTERS);
-            if (page.isEmpty()) {
-                throw new StoreException("the log of " + document + " has a gap after " + head);
-            }
-            if (page.get(0).sequenceNumber() > head + 1) {
-                target.replaceLog(document, page);
-            } else {
-                target.write(List.of(new StoreWrite.Append(document, page, null, null)));
-            }
-            head = page.get(page.size() - 1).sequenceNumber();
-        }
-    }
-
-    private void finish(DocumentKey document, Header header, @Nullable Header existing, Map<String, String> refs)
-            throws StoreException {
-        List<StoreWrite> writes = new ArrayList<>();
-        Map<String, String> known = target.refs(document);
-        String latest = refs.get(document.documentId());
-        boolean moved = !Objects.equals(latest, known.get(document.documentId()));
-        if (moved || existing == null || !Objects.equals(header.checkpoint(), existing.checkpoint())) {
-            writes.add(new StoreWrite.Append(document, List.of(), header.checkpoint(), moved ? latest : null));
-        }
-        refs.forEach((name, commit) -> {
-            if (!name.equals(document.documentId()) && !commit.equals(known.get(name))) {
-                writes.add(new StoreWrite.SetRef(document, name, commit));
-            }
-        });
-        if (!writes.isEmpty()) {
-            target.write(writes);
-        }
     }
 }

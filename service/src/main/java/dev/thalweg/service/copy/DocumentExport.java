@@ -8,11 +8,10 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.service.copy.internal.ObjectGraph;
 import dev.thalweg.storage.Blobs;
-import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
-import dev.thalweg.storage.GitTree;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayDeque;
@@ -20,7 +19,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -44,6 +43,8 @@ public final class DocumentExport {
     private final DocumentKey document;
     private final Writer output;
     private final Set<String> written = new HashSet<>();
+    private final ExportChecksum checksum = new ExportChecksum();
+    private final ObjectGraph graph = new ObjectGraph();
 
     private DocumentExport(DocumentStore store, DocumentKey document, Writer output) {
         this.store = store;
@@ -112,7 +113,7 @@ public final class DocumentExport {
         return earliest;
     }
 
-    private void write(Position position) throws StoreException, IOException {
+    private void write(Position position) throws StoreException, ProtocolException, IOException {
         int deleted = position.deleted();
         int last = position.last();
         String summary = position.summary();
@@ -126,23 +127,31 @@ public final class DocumentExport {
         int at = deleted;
         while (at < last) {
             List<LoggedMessage> page = store.page(document, at, last + 1, PAGE, PAGE_CHARACTERS);
-            if (page.isEmpty()) {
+            if (page.isEmpty() || page.getLast().sequenceNumber() != at + page.size()) {
                 throw new StoreException("the log of " + document + " has a gap after " + at);
             }
             for (LoggedMessage message : page) {
                 // Line breaks between the parts of a message have no meaning.
                 output.write(message.json().replace('\n', ' ').replace('\r', ' '));
                 output.write(message.sequenceNumber() < last ? ",\n" : "\n");
-                Matcher named = ID.matcher(message.json());
-                while (named.find()) {
-                    ids.add(named.group());
-                }
+                // As an import sees it: an escape sequence before an id can hide it, or look like its beginning.
+                ids.addAll(ids(JsonStream.compact(message.json())));
+                checksum.addMessage(message.json());
                 at = message.sequenceNumber();
             }
         }
         output.write("],\"objects\":[\n");
         writeObjects(ids);
-        output.write("]}\n");
+        String missing = graph.missing(summary);
+        if (missing != null) {
+            throw new StoreException(document + " is damaged: its summary lacks the object " + missing);
+        }
+        output.write("],\"sha256\":\"" + checksum.finish(position.created(), summary) + "\"}\n");
+    }
+
+    /** Returns everything in a message that may be the id of an object. */
+    static List<String> ids(String json) {
+        return ID.matcher(json).results().map(MatchResult::group).toList();
     }
 
     private void writeObjects(Deque<String> ids) throws StoreException, IOException {
@@ -153,18 +162,18 @@ public final class DocumentExport {
             if (object == null) {
                 continue;
             }
+            if (!object.id().equals(id)) {
+                throw new StoreException(document + " is damaged: the object " + id + " does not match its checksum");
+            }
+            graph.add(object);
+            checksum.addObject(id);
             output.write(first ? "" : ",\n");
             first = false;
             output.write(new JsonWriter().beginObject().name("kind").string(object.kind()).name("base64")
                     .string(Blobs.encode(object.body())).endObject().toString());
-            switch (object) {
-                case GitTree tree -> tree.entries().forEach(entry -> ids.add(entry.id()));
-                case GitCommit commit -> {
-                    ids.add(commit.tree());
-                    ids.addAll(commit.parents());
-                }
-                case GitBlob blob -> {
-                }
+            ids.addAll(ObjectGraph.parts(object));
+            if (object instanceof GitCommit commit) {
+                ids.addAll(commit.parents());
             }
         }
         output.write("\n");

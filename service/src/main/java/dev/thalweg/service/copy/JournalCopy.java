@@ -5,6 +5,7 @@ import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.service.copy.internal.Streams;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the streams of a journal, which contain local-first documents, to another one. An interrupted copy can be
- * repeated: it continues where it ended. Records keep their versions.
+ * repeated: it continues where it ended. Records keep their versions. A target that has the id of a service keeps it.
  */
 public final class JournalCopy {
-    private static final int PAGE = 1000;
     private static final byte[] NOTHING = {};
+    private static final String ANOTHER = "the target has another document with this name";
 
     private final BlockingJournal source;
     private final BlockingJournal target;
@@ -33,68 +34,40 @@ public final class JournalCopy {
 
     /** Copies all streams. */
     public void run() throws IOException {
-        List<String> streams = new ArrayList<>(source.streams(""));
-        Collections.sort(streams);
-        progress.total(streams.size());
+        List<String> streams = new ArrayList<>(Streams.all(source));
+        progress.total((int) streams.stream().filter(Streams::isDocument).count());
+        String ours = Streams.serviceId(source);
+        String theirs = Streams.serviceId(target);
+        if (theirs != null) {
+            streams.remove(Streams.SERVICE_ID);
+        }
         for (String stream : streams) {
-            copy(stream);
+            copy(stream, ours != null && theirs != null && !ours.equals(theirs));
         }
     }
 
-    private void copy(String stream) throws IOException {
+    /** @param foreign whether the journals belong to different services */
+    private void copy(String stream, boolean foreign) throws IOException {
         StreamExtent extent = source.extent(stream);
         StreamExtent existing = target.extent(stream);
-        String conflict = conflict(stream, extent, existing);
+        JournalEntry snapshot = source.snapshot(stream);
+        JournalEntry known = target.snapshot(stream);
+        String conflict = Streams.differ(snapshot, known) ? ANOTHER : conflict(stream, extent, existing, foreign);
+        String damage = Streams.damage(snapshot, extent);
+        if (damage != null) {
+            progress.damaged(stream, damage);
+            conflict = conflict == null && existing.version() > 0 ? "it is damaged" : conflict;
+        }
         if (conflict != null) {
             progress.skipped(stream, conflict);
             return;
         }
-        start(stream, extent, existing);
-        int version = target.extent(stream).version();
-        while (version < extent.version()) {
-            List<byte[]> records = new ArrayList<>();
-            for (JournalEntry entry : source.read(stream, version, PAGE)) {
-                if (entry.version() <= extent.version()) {
-                    records.add(bytes(entry));
-                }
-            }
-            if (records.isEmpty()) {
-                throw new IOException("the stream " + stream + " has a gap after " + version);
-            }
-            write(List.of(new JournalWrite.Append(stream, version, records)));
-            version += records.size();
-        }
-        progress.copied(stream, extent.version() - existing.version());
-    }
-
-    private @Nullable String conflict(String stream, StreamExtent extent, StreamExtent existing) throws IOException {
-        int common = Math.min(extent.version(), existing.version());
-        if (common > Math.max(extent.truncated(), existing.truncated())
-                && !same(source.read(stream, common - 1, 1).get(0), target.read(stream, common - 1, 1).get(0))) {
-            return "the target has another document with this name";
-        }
-        int newer = existing.version() - extent.version();
-        return newer > 0 ? "the target has " + newer + " newer records" : null;
-    }
-
-    private static boolean same(JournalEntry one, JournalEntry other) {
-        return Arrays.equals(bytes(one), bytes(other));
-    }
-
-    /*
-     * Copies the snapshot and gives the stream the same first version. Only records can be truncated, so empty ones take
-     * the place of those that the source no longer has.
-     */
-    private void start(String stream, StreamExtent extent, StreamExtent existing) throws IOException {
+        skip(stream, existing.version(), extent.truncated());
+        copyRecords(stream, Math.max(existing.version(), extent.truncated()), extent.version());
+        // Last, so that the target keeps its own snapshot and records until it has everything that replaces them.
         List<JournalWrite> writes = new ArrayList<>();
-        for (int version = existing.version(); version < extent.truncated();) {
-            int count = Math.min(JournalLimits.MAX_RECORDS, extent.truncated() - version);
-            writes.add(new JournalWrite.Append(stream, version, Collections.nCopies(count, NOTHING)));
-            version += count;
-        }
-        JournalEntry snapshot = source.snapshot(stream);
-        JournalEntry known = target.snapshot(stream);
-        if (snapshot != null && (known == null || known.version() < snapshot.version())) {
+        if (snapshot != null && (known == null || known.version() < snapshot.version()
+                || known instanceof JournalEntry.Damaged && known.version() == snapshot.version())) {
             writes.add(new JournalWrite.Save(stream, snapshot.version(), bytes(snapshot)));
         }
         if (existing.truncated() < extent.truncated()) {
@@ -102,6 +75,56 @@ public final class JournalCopy {
         }
         if (!writes.isEmpty()) {
             write(writes);
+        }
+        if (Streams.isDocument(stream)) {
+            progress.copied(stream, extent.version() - existing.version());
+        }
+    }
+
+    private @Nullable String conflict(String stream, StreamExtent extent, StreamExtent existing, boolean foreign)
+            throws IOException {
+        int common = Math.min(extent.version(), existing.version());
+        if (common > Math.max(extent.truncated(), existing.truncated())) {
+            JournalEntry ours = Streams.page(source, stream, common - 1, common).get(0);
+            JournalEntry theirs = Streams.page(target, stream, common - 1, common).get(0);
+            if (ours instanceof JournalEntry.Intact && !Arrays.equals(bytes(ours), bytes(theirs))) {
+                return ANOTHER;
+            }
+        } else if (foreign && common > 0 && !extent.equals(existing) && !isInterrupted(stream, existing)) {
+            // No record can be compared, and the snapshot would replace those of the target.
+            return ANOTHER;
+        }
+        int newer = existing.version() - extent.version();
+        return newer > 0 ? "the target has " + newer + " newer records" : null;
+    }
+
+    /* Returns whether the target ends with an empty record, which only a copy writes. */
+    private boolean isInterrupted(String stream, StreamExtent existing) throws IOException {
+        List<JournalEntry> last = target.read(stream, existing.version() - 1, 1);
+        return !last.isEmpty() && bytes(last.get(0)).length == 0;
+    }
+
+    /* Only records can be truncated, so empty ones take the place of those that the source no longer has. */
+    private void skip(String stream, int from, int to) throws IOException {
+        for (int version = from; version < to;) {
+            int count = Math.min(JournalLimits.MAX_RECORDS, to - version);
+            write(List.of(new JournalWrite.Append(stream, version, Collections.nCopies(count, NOTHING))));
+            version += count;
+        }
+    }
+
+    private void copyRecords(String stream, int from, int to) throws IOException {
+        for (int version = from; version < to;) {
+            List<byte[]> records = new ArrayList<>();
+            for (JournalEntry record : Streams.page(source, stream, version, to)) {
+                String damage = Streams.damage(record);
+                if (damage != null) {
+                    progress.damaged(stream, damage);
+                }
+                records.add(bytes(record));
+            }
+            write(List.of(new JournalWrite.Append(stream, version, records)));
+            version += records.size();
         }
     }
 

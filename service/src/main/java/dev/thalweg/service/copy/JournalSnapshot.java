@@ -5,6 +5,7 @@ import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.service.copy.internal.JournalDamage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -32,12 +33,23 @@ public final class JournalSnapshot implements BlockingJournal {
 
     /** Copies the files of a journal to a temporary folder, which is deleted when the snapshot is closed. */
     public static JournalSnapshot open(Path folder) throws IOException {
-        Path copy = Files.createTempDirectory("thalweg-journal");
+        return open(folder, Path.of(System.getProperty("java.io.tmpdir")), (description, incomplete) -> {
+            // Damaged records are returned as such when they are read.
+        });
+    }
+
+    /**
+     * Does the same, and reports damage.
+     *
+     * @param temporary the folder in which the temporary one is created
+     */
+    public static JournalSnapshot open(Path folder, Path temporary, JournalDamage damage) throws IOException {
+        Path copy = Files.createTempDirectory(temporary, "thalweg-journal");
         try {
             copyFiles(folder, copy);
-            return new JournalSnapshot(copy, FileJournal.open(copy, (file, from, length, reason) -> {
-                // The service was writing the last entry.
-            }));
+            return new JournalSnapshot(copy, FileJournal.open(copy, (file, from, length, reason) -> damage.found(
+                    folder.resolve(file.getFileName().toString()) + ", byte " + from + ": " + reason,
+                    reason.contains("incomplete"))));
         } catch (IOException | RuntimeException e) {
             delete(copy);
             throw e;
@@ -47,8 +59,13 @@ public final class JournalSnapshot implements BlockingJournal {
     private static void copyFiles(Path folder, Path copy) throws IOException {
         for (int attempt = 1; Files.isDirectory(folder); attempt++) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "journal.*")) {
+                boolean found = false;
                 for (Path file : files) {
                     Files.copy(file, copy.resolve(file.getFileName().toString()));
+                    found = true;
+                }
+                if (!found && Files.exists(folder.resolve("lock"))) {
+                    throw new NoSuchFileException(folder.resolve("journal.*").toString());
                 }
                 return;
             } catch (NoSuchFileException e) {

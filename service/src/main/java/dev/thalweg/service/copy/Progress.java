@@ -18,4 +18,13 @@ public interface Progress {
      * operations.
      */
     void skipped(String name, String reason);
+
+    /**
+     * Called for each damaged part of a document in the source. The default implementation calls {@link #skipped}.
+     *
+     * @param description which part, and what is wrong with it
+     */
+    default void damaged(String name, String description) {
+        skipped(name, "it is damaged: " + description);
+    }
 }

@@ -7,11 +7,12 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.copy.JournalSnapshot;
+import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.PostgresStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,30 +39,56 @@ public final class Storage implements AutoCloseable {
         this.database = database;
     }
 
+    /** Opens a folder or a database, and creates what is missing. */
+    public static Storage open(Place place) throws StoreException {
+        return switch (place) {
+            case Place.Folder folder -> folder(folder.path());
+            case Place.Database database -> database(database.settings());
+        };
+    }
+
+    /** Opens a folder or a database that a service has used. */
+    public static Storage existing(Place place) throws StoreException {
+        switch (place) {
+            case Place.Folder folder -> {
+                prepare(folder.path());
+                DataFolder.requireUsed(folder.path());
+            }
+            case Place.Database database -> PostgresDatabase.openForReading(database.settings()).close();
+        }
+        return open(place);
+    }
+
     /** Opens a folder, which is created if it is missing. Only one process can do this at a time. */
     public static Storage folder(Path folder) throws StoreException {
-        try {
-            PrivateFolder.requireOwned(folder);
-        } catch (IOException e) {
-            throw new StoreException(String.valueOf(e.getMessage()), e);
-        }
+        prepare(folder);
         return new Storage(SqliteStore.open(folder), () -> {
-            Path localFirst = folder.resolve("local-first");
+            Path localFirst = folder.resolve(DataFolder.LOCAL_FIRST);
             PrivateFolder.prepare(localFirst);
             return FileJournal.open(localFirst, (file, from, length, reason) -> System.err
                     .println(file + ", byte " + from + ": " + reason));
         }, accounts(folder), null);
     }
 
-    /** Opens a folder for reading, even if a service uses it. */
-    public static Storage readOnly(Path folder) throws StoreException {
-        return new Storage(SqliteStore.openForReading(folder),
-                () -> JournalSnapshot.open(folder.resolve("local-first")), accounts(folder), null);
+    private static void prepare(Path folder) throws StoreException {
+        DataFolder.requireNoBackup(folder);
+        try {
+            PrivateFolder.requireOwned(folder);
+            if (Files.exists(folder.resolve(DataFolder.RESTORED))) {
+                FolderLock lock = DataFolder.lock(folder);
+                try (lock) {
+                    DataFolder.finishRestore(folder);
+                }
+            }
+        } catch (IOException e) {
+            throw new StoreException(String.valueOf(e.getMessage()), e);
+        }
     }
 
-    private static DataSource accounts(Path folder) {
+    /** Returns connections for the accounts of a folder, which can be changed while a service uses it. */
+    public static DataSource accounts(Path folder) {
         SQLiteDataSource accounts = new SQLiteDataSource();
-        accounts.setUrl("jdbc:sqlite:" + folder.resolve("accounts.sqlite"));
+        accounts.setUrl("jdbc:sqlite:" + folder.resolve(DataFolder.ACCOUNTS));
         return accounts;
     }
 

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collection;
 import java.util.List;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,12 @@ final class PostgresCleaning {
     private static final int RESERVATION = 0x7468616c;
 
     private final PostgresDatabase database;
+    private final DataSource pool;
     private final Ownership ownership;
 
-    PostgresCleaning(PostgresDatabase database, Ownership ownership) {
+    PostgresCleaning(PostgresDatabase database, DataSource pool, Ownership ownership) {
         this.database = database;
+        this.pool = pool;
         this.ownership = ownership;
     }
 
@@ -39,7 +42,7 @@ final class PostgresCleaning {
     }
 
     private <T> T change(String what, Change<T> change) throws StoreException {
-        try (Connection connection = database.pool().getConnection()) {
+        try (Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
             try {
                 T result = change.make(connection);

@@ -7,6 +7,8 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.TransactionalStore;
+import dev.thalweg.service.postgres.internal.SharedTransaction;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
 import java.sql.Connection;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * One connection writes, others read. An append is one statement that checks the epoch and the last sequence number of
  * the document and inserts the operations. So two writers can never both succeed, whatever they believe to own.
  */
-public final class PostgresStore implements FencedStore, ManagedStore {
+public final class PostgresStore implements FencedStore, ManagedStore, TransactionalStore {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = 15_000;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
 
     private final PostgresDatabase database;
+    private final @Nullable SharedTransaction transaction;
     private final Ownership ownership = new Ownership();
     private final Availability availability;
     private final PostgresReaders readers;
@@ -48,22 +52,54 @@ public final class PostgresStore implements FencedStore, ManagedStore {
         this(database, PATIENCE_MILLIS);
     }
 
+    /** Opens a store that reads and writes in a transaction, which it neither commits nor closes. */
+    public PostgresStore(PostgresDatabase database, SharedTransaction transaction) throws StoreException {
+        // A transaction does not survive its connection.
+        this(database, transaction, 0);
+    }
+
     /** @param patienceMillis how long a write waits for a database that does not respond */
     PostgresStore(PostgresDatabase database, long patienceMillis) throws StoreException {
+        this(database, null, patienceMillis);
+    }
+
+    private PostgresStore(PostgresDatabase database, @Nullable SharedTransaction transaction, long patienceMillis)
+            throws StoreException {
         this.database = database;
+        this.transaction = transaction;
+        DataSource pool = transaction == null ? database.pool() : transaction.source();
         availability = new Availability(database::probe);
-        cleaning = new PostgresCleaning(database, ownership);
-        readers = new PostgresReaders(database.pool(), availability);
+        cleaning = new PostgresCleaning(database, pool, ownership);
+        readers = new PostgresReaders(pool, availability);
         try {
-            commits = new PostgresCommits(database::connect, ownership, availability, patienceMillis);
+            commits = new PostgresCommits(this::connect, ownership, availability, patienceMillis);
         } catch (SQLException e) {
             throw new StoreException("cannot open the store: " + e.getMessage(), e);
         }
     }
 
+    private Connection connect() throws SQLException {
+        return transaction == null ? database.connect() : transaction.connection();
+    }
+
     @Override
     public void write(List<StoreWrite> group) throws StoreException {
         commits.write(group);
+    }
+
+    @Override
+    public void atomically(Work work) throws StoreException {
+        if (transaction != null) {
+            work.run(this);
+            return;
+        }
+        try (SharedTransaction own = SharedTransaction.begin(database.pool());
+                PostgresStore store = new PostgresStore(database, own)) {
+            work.run(store);
+            own.commit();
+        } catch (SQLException e) {
+            throw new StoreException("cannot write: " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -200,7 +236,7 @@ public final class PostgresStore implements FencedStore, ManagedStore {
 
     @Override
     public boolean delete(DocumentKey document) throws StoreException {
-        try (Connection connection = database.connect();
+        try (Connection connection = connect();
                 PreparedStatement row = connection
                         .prepareStatement("DELETE FROM document WHERE tenant = ? AND id = ? RETURNING key");
                 PreparedStatement messages = connection.prepareStatement("DELETE FROM op WHERE document = ?")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class AccountCopyTest {
     private static List<String> rows(DataSource source) throws SQLException {
         List<String> rows = new ArrayList<>();
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
-            for (String table : AccountCopy.TABLES) {
+            for (String table : AccountTables.ALL) {
                 try (ResultSet result = statement.executeQuery("SELECT * FROM " + table)) {
                     while (result.next()) {
                         String row = table;
@@ -83,6 +84,6 @@ class AccountCopyTest {
             }
         }
         tables.remove("account_history");
-        assertThat(tables).containsExactlyInAnyOrderElementsOf(AccountCopy.TABLES);
+        assertThat(tables).containsExactlyInAnyOrderElementsOf(AccountTables.ALL);
     }
 }

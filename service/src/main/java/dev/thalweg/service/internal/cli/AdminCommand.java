@@ -3,10 +3,15 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.internal.Storage;
+import dev.thalweg.service.internal.Place;
+import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.service.operations.Logs;
+import dev.thalweg.service.postgres.internal.PostgresUrl;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -27,7 +32,7 @@ abstract class AdminCommand implements Callable<Integer> {
     private AuditArguments audit = new AuditArguments();
 
     /** Runs the command and returns its exit status. */
-    abstract int run() throws StoreException, ProtocolException, IOException;
+    abstract int run() throws StoreException, ProtocolException, IOException, SQLException;
 
     @Override
     public final Integer call() {
@@ -37,21 +42,38 @@ abstract class AdminCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(new CommandLine(spec == null ? CommandSpec.create() : spec),
                     String.valueOf(e.getMessage()), e);
-        } catch (StoreException | ProtocolException | IOException e) {
-            System.err.println(e.getMessage());
+        } catch (StoreException | ProtocolException | IOException | SQLException e) {
+            System.err.println(describe(e));
             return 1;
         }
     }
 
+    private static String describe(Exception failure) {
+        // The message of these exceptions is only the name of the file.
+        if (failure instanceof FileSystemException file && file.getReason() == null) {
+            return switch (file) {
+                case NoSuchFileException missing -> file.getFile() + " does not exist";
+                case AccessDeniedException denied -> "no permission to use " + file.getFile();
+                default -> file.toString();
+            };
+        }
+        return failure.getMessage() + (String.valueOf(failure.getMessage()).contains("conflict with recovery")
+                ? "\nThe standby server has ended the transaction. Switch on its hot_standby_feedback, or use the primary."
+                : "");
+    }
+
     /**
-     * Opens a folder, or a database if the text begins with {@code jdbc:}.
+     * Returns the folder or the database with a name.
      *
-     * @param reading whether a folder is only read
-     * @throws IllegalArgumentException if the URL is invalid
+     * @throws IllegalArgumentException if it is neither
      */
-    final Storage open(String place, boolean reading) throws StoreException {
-        return place.startsWith("jdbc:") ? Storage.database(login.settings(place))
-                : reading ? Storage.readOnly(Path.of(place)) : Storage.folder(Path.of(place));
+    final Place place(String name) {
+        return PostgresUrl.isUrl(name) ? new Place.Database(login.settings(name)) : Place.Folder.named(name);
+    }
+
+    /** Returns a report on the standard output. */
+    static Report report() {
+        return new Report(System.out::println);
     }
 
     /** Returns the document with a name like {@code tenant/id}. */

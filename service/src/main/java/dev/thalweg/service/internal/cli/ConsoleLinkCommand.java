@@ -3,11 +3,14 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.internal.DataFolder;
+import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.Map;
+import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,14 +26,25 @@ final class ConsoleLinkCommand extends AdminCommand {
 
     @Override
     int run() throws StoreException, IOException {
-        try (Storage from = open(store, true);
-                Accounts accounts = Accounts.open(from.tables(), AccountOptions.DEFAULT)) {
+        Place place = place(store);
+        if (place instanceof Place.Folder folder) {
+            DataFolder.requireNoBackup(folder.path());
+            DataFolder.requireUsed(folder.path());
+            return print(place, Storage.accounts(folder.path()));
+        }
+        try (Storage database = Storage.existing(place)) {
+            return print(place, database.tables());
+        }
+    }
+
+    private int print(Place place, DataSource tables) throws StoreException {
+        try (Accounts accounts = Accounts.open(tables, AccountOptions.DEFAULT)) {
             String code = accounts.newCode();
-            AuditArguments.record("console-link", Map.of("store", store));
+            AuditArguments.record("console-link", Map.of("store", place.toString()));
             System.out.println(ConsoleArguments.link(publicUrl.toString(), code));
             return 0;
         } catch (SQLException e) {
-            throw new StoreException("the accounts cannot be changed", e);
+            throw new StoreException("the accounts cannot be changed: " + e.getMessage(), e);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,8 @@ final class DeleteCommand extends AdminCommand {
     int run() throws StoreException, IOException {
         List<DocumentKey> documents = names.stream().map(AdminCommand::document).toList();
         int missing = 0;
-        try (Storage from = open(store, false)) {
+        Place place = place(store);
+        try (Storage from = Storage.existing(place)) {
             Set<DocumentKey> localFirst = LocalFirstDeletion.run(from.journal(), documents);
             for (DocumentKey document : documents) {
                 boolean existed = from.documents().delete(document);
@@ -31,8 +33,8 @@ final class DeleteCommand extends AdminCommand {
                 System.out.println((existed ? "Deleted " : "There is no document ") + document);
                 missing += existed ? 0 : 1;
                 if (existed) {
-                    AuditArguments.record("delete", Map.of("store", store, "tenant", document.tenantId(), "document",
-                            document.documentId()));
+                    AuditArguments.record("delete", Map.of("store", place.toString(), "tenant", document.tenantId(),
+                            "document", document.documentId()));
                 }
             }
         }

@@ -1,15 +1,18 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.DocumentValues;
-import dev.thalweg.service.internal.Storage;
+import dev.thalweg.service.internal.DataFolder;
+import dev.thalweg.service.internal.backup.Report;
+import dev.thalweg.service.internal.backup.Snapshot;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code export}: writes a document to a file. */
 @Command(name = "export", mixinStandardHelpOptions = true, sortOptions = false, description = "Writes a service document with its history to a JSON file. A service can use it meanwhile.")
 final class ExportCommand extends AdminCommand {
-    @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service, or URL of its database.")
+    @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service or of a backup, or URL of its database.")
     private String source = "";
 
     @Parameters(index = "1", paramLabel = "TENANT/ID", description = "The document.")
@@ -33,20 +36,24 @@ final class ExportCommand extends AdminCommand {
     private boolean values;
 
     @Override
-    int run() throws StoreException, ProtocolException, IOException {
-        // A file with this name is complete.
+    int run() throws StoreException, ProtocolException, IOException, SQLException {
+        DocumentKey key = document(document);
+        Report report = report();
+        // A file with the other name is complete.
         Path unfinished = Path.of(file + ".part");
-        try (Storage from = open(source, true); Writer output = Files.newBufferedWriter(unfinished)) {
-            if (values) {
-                output.write(DocumentValues.read(from.documents(), document(document), sequenceNumber).toJson() + "\n");
-            } else {
-                DocumentExport.write(from.documents(), document(document), sequenceNumber, output);
+        try (Snapshot from = Snapshot.open(place(source), report)) {
+            try (Writer output = Files.newBufferedWriter(unfinished)) {
+                if (values) {
+                    output.write(DocumentValues.read(from.documents(), key, sequenceNumber).toJson() + "\n");
+                } else {
+                    DocumentExport.write(from.documents(), key, sequenceNumber, output);
+                }
             }
-        } catch (StoreException | ProtocolException | IOException | RuntimeException e) {
+            from.requireUnchanged();
+            DataFolder.publish(unfinished, file);
+        } finally {
             Files.deleteIfExists(unfinished);
-            throw e;
         }
-        Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
-        return 0;
+        return report.status();
     }
 }

@@ -4,9 +4,14 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentImport;
+import dev.thalweg.service.copy.internal.AlreadyImportedException;
+import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.Storage;
+import dev.thalweg.service.settings.internal.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,12 +34,26 @@ final class ImportCommand extends AdminCommand {
 
     @Override
     int run() throws StoreException, ProtocolException, IOException {
-        try (BufferedReader input = Files.newBufferedReader(file); Storage to = open(target, false)) {
-            DocumentKey made = DocumentImport.read(to.documents(), input, name == null ? null : document(name));
+        Place place = place(target);
+        DocumentKey document = name == null ? null : document(name);
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a folder, not a file that was written by export");
+        }
+        try (InputStream bytes = Files.newInputStream(file);
+                BufferedReader input = UnicodeText.reader(bytes);
+                Storage to = Storage.open(place)) {
+            DocumentKey made = DocumentImport.read(to.documents(), input, document);
             System.out.println("Created " + made);
             AuditArguments.record("import",
-                    Map.of("store", target, "tenant", made.tenantId(), "document", made.documentId()));
-            return 0;
+                    Map.of("store", place.toString(), "tenant", made.tenantId(), "document", made.documentId()));
+        } catch (AlreadyImportedException e) {
+            // So that an import can be repeated if it is unknown whether it has ended.
+            System.out.println(e.getMessage() + ", with the contents of the file");
+        } catch (CharacterCodingException e) {
+            throw new IOException(file + " is not a text file in UTF-8 or UTF-16", e);
+        } catch (ProtocolException e) {
+            throw new ProtocolException("Cannot import " + file + ": " + e.getMessage());
         }
+        return 0;
     }
 }

@@ -21,6 +21,7 @@ import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.internal.ApiDocument;
+import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.Shutdown;
 import dev.thalweg.service.internal.Shutdown.Part;
 import dev.thalweg.service.internal.Storage;
@@ -36,6 +37,7 @@ import dev.thalweg.service.webhooks.WebhookOptions;
 import dev.thalweg.service.webhooks.Webhooks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,8 +55,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options and subcommands of the program, and how they start a service. */
-@Command(subcommands = {ConsoleLinkCommand.class, CopyCommand.class, ExportCommand.class, ImportCommand.class,
-    DeleteCommand.class})
+@Command(subcommands = {ConsoleLinkCommand.class, BackupCommand.class, VerifyCommand.class, RestoreCommand.class,
+    CopyCommand.class, ExportCommand.class, ImportCommand.class, DeleteCommand.class})
 public final class ServiceCommand {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
@@ -149,6 +151,10 @@ public final class ServiceCommand {
             postgres = database == null ? null : login.settings(database);
             if (postgres != null && (options.memory() || options.data() != null)) {
                 throw new IllegalArgumentException("--database cannot be combined with --data or --memory");
+            }
+            if (!Files.exists(options.folder())) {
+                // A URL must not become a new folder.
+                var unused = Place.Folder.named(options.folder().toString());
             }
             nodes = cluster.settings(postgres != null);
             hooks = webhooks.options();

@@ -1,0 +1,58 @@
+package dev.thalweg.service.copy.internal;
+
+import dev.thalweg.storage.GitBlob;
+import dev.thalweg.storage.GitCommit;
+import dev.thalweg.storage.GitObject;
+import dev.thalweg.storage.GitTree;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The ids of some objects of a document, and those of their parts. */
+public final class ObjectGraph {
+    private final Map<String, List<String>> parts = new HashMap<>();
+
+    /** Returns the ids of the tree of a commit, or of the entries of a tree. Parents of a commit can be deleted. */
+    public static List<String> parts(GitObject object) {
+        return switch (object) {
+            case GitCommit commit -> List.of(commit.tree());
+            case GitTree tree -> tree.entries().stream().map(GitTree.Entry::id).toList();
+            case GitBlob blob -> List.of();
+        };
+    }
+
+    /** Adds an object, without keeping its contents. */
+    public void add(GitObject object) {
+        parts.put(object.id(), parts(object));
+    }
+
+    /** Adds a blob that was not read. */
+    void addBlob(String id) {
+        parts.putIfAbsent(id, List.of());
+    }
+
+    /** Returns the ids of the objects that were added. */
+    public Set<String> ids() {
+        return parts.keySet();
+    }
+
+    /** Returns the id of an object that a summary needs and that was not added, or null if it is complete. */
+    public @Nullable String missing(String summary) {
+        Set<String> seen = new HashSet<>();
+        Deque<String> ids = new ArrayDeque<>(List.of(summary));
+        while (!ids.isEmpty()) {
+            String id = ids.remove();
+            List<String> own = parts.get(id);
+            if (own == null) {
+                return id;
+            }
+            own.stream().filter(seen::add).forEach(ids::add);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.thalweg.service.internal;
+
+import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.PostgresUrl;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Where a service stores its data. Its text has no password, so that it can be logged. */
+public sealed interface Place {
+    /** A folder. */
+    record Folder(Path path) implements Place {
+        /* A URL with any scheme, also in quotes or with the slashes that Path leaves, or a connection string of psql. */
+        private static final Pattern DATABASE = Pattern.compile("(?is)[\\s\"']*([a-z][a-z0-9+.-]+:/.*|jdbc:.*"
+                + "|[^/\\\\]+:[^/\\\\]*@.*|(host|hostaddr|dbname|user|password|service)\\s*=.*)");
+
+        /**
+         * Returns the folder that an operator has named.
+         *
+         * @throws IllegalArgumentException if the name is empty or looks like the address of a database
+         */
+        public static Folder named(String name) {
+            if (name.isBlank()) {
+                throw new IllegalArgumentException("The name of a folder must not be empty");
+            }
+            if (DATABASE.matcher(name).matches()) {
+                throw new IllegalArgumentException("'"
+                        + PostgresUrl.withoutPassword(name).replaceFirst("(?s):[^/].*@", ":…@")
+                                .replaceFirst("(?is)(password\\s*=).*", "$1…")
+                        + "' is not the name of a folder. Where a database is possible, it must be like"
+                        + " postgresql://db.example.org/thalweg. If you mean a folder, write ./ before its name");
+            }
+            return new Folder(Path.of(name));
+        }
+
+        @Override
+        public String toString() {
+            return path.toString();
+        }
+    }
+
+    /** A PostgreSQL database. */
+    record Database(PostgresSettings settings) implements Place {
+        @Override
+        public String toString() {
+            return PostgresUrl.withoutPassword(settings.url());
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.thalweg.service.internal.backup;
+
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.copy.internal.DocumentReader;
+import dev.thalweg.service.copy.internal.Streams;
+import dev.thalweg.service.internal.Place;
+import java.io.IOException;
+import java.sql.SQLException;
+
+/** Reads all data of a backup, a folder or a database, and reports damage. */
+public final class Verification {
+    private Verification() {}
+
+    /** Checks a place without changing it. */
+    public static void run(Place place, Report report) throws StoreException, IOException, SQLException {
+        try (Snapshot snapshot = Snapshot.open(place, report)) {
+            ServiceData data = snapshot.source(Snapshot.TEMPORARY);
+            snapshot.checkStructure();
+            for (DocumentKey document : DocumentReader.documents(data.documents())) {
+                new DocumentReader(data.documents(), document).verify()
+                        .forEach(damage -> report.damaged(document + ": " + damage));
+            }
+            for (String stream : Streams.all(data.journal())) {
+                Streams.verify(data.journal(), stream).forEach(damage -> report.damaged(stream + ": " + damage));
+            }
+            Contents contents = data.contents();
+            snapshot.requireUnchanged();
+            Manifest manifest = snapshot.manifest();
+            report.say((manifest == null ? place.toString()
+                    : "The backup of " + manifest.source() + " at " + manifest.created())
+                    + (report.status() == 0 ? " is intact" : " is damaged") + ". It has " + contents);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Copies, backs up, verifies and restores all data of a service. Start with
+ * {@link dev.thalweg.service.internal.backup.Backup}. No API.
+ */
+@NullMarked
+package dev.thalweg.service.internal.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package dev.thalweg.service.internal.cli;
+
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.internal.Place;
+import dev.thalweg.service.internal.backup.Backup;
+import dev.thalweg.service.internal.backup.Report;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code backup}: saves all data of a service. */
+@Command(name = "backup", mixinStandardHelpOptions = true, sortOptions = false, description = "Saves all documents, accounts, keys and webhooks as they are at one moment. The source is only read, and a service can use it meanwhile. The previous backup in the folder remains until the new one is complete.")
+final class BackupCommand extends AdminCommand {
+    @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service, or URL of its database.")
+    private String source = "";
+
+    @Parameters(index = "1", paramLabel = "BACKUP", description = "A new or empty folder, or one with an earlier backup of this service.")
+    private String backup = "";
+
+    @Override
+    int run() throws StoreException, IOException, SQLException {
+        Place from = place(source);
+        Place.Folder to = Place.Folder.named(backup);
+        AuditArguments.record("backup", Map.of("source", from.toString(), "target", to.toString()));
+        Report report = report();
+        Backup.write(from, to.path(), report);
+        return report.status();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.thalweg.service.internal.cli;
+
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.internal.Place;
+import dev.thalweg.service.internal.backup.Report;
+import dev.thalweg.service.internal.backup.Restore;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code restore}: creates the data of a service from a backup. */
+@Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false, description = "Checks a backup and restores all of it, or nothing. The target must have no documents, users or tenants, and no service may use it meanwhile.")
+final class RestoreCommand extends AdminCommand {
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "Folder that was written by backup.")
+    private String backup = "";
+
+    @Parameters(index = "1", paramLabel = "TARGET", description = "Folder for the service, which is created if it is missing, or URL of its database.")
+    private String target = "";
+
+    @Override
+    int run() throws StoreException, IOException, SQLException {
+        Place.Folder from = Place.Folder.named(backup);
+        Place to = place(target);
+        AuditArguments.record("restore", Map.of("source", from.toString(), "target", to.toString()));
+        Report report = report();
+        Restore.run(from.path(), to, report);
+        return report.status();
+    }
+}
