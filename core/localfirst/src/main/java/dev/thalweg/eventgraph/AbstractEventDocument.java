@@ -66,6 +66,9 @@ abstract class AbstractEventDocument<C> implements EventDocument<C> {
 
     @Override
     public Batch read(byte[] bytes) throws ProtocolException {
-        return store.read(bytes).batch();
+        EventFormat.Contents contents = store.read(bytes);
+        Batch batch = contents.batch();
+        batch.waiting = contents.waiting();
+        return batch;
     }
 }

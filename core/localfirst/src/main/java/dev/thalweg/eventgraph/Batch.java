@@ -20,6 +20,8 @@ public final class Batch {
     private final IntList operations = new IntList(3);
     /** The units that the operations insert. */
     final Units inserted;
+    /** The runs that were pending in the document that wrote the file. They are merged after the others. */
+    List<Batch> waiting = List.of();
 
     /**
      * Creates an empty batch.
@@ -85,7 +87,11 @@ public final class Batch {
 
     /** Returns the estimated memory of the events in a document, in bytes. */
     public double memory() {
-        return 64.0 * runs() + 24.0 * operations() + 200.0 * inserted.marks.size() + inserted.memory();
+        double bytes = 64.0 * runs() + 24.0 * operations() + 200.0 * inserted.marks.size() + inserted.memory();
+        for (Batch run : waiting) {
+            bytes += run.memory();
+        }
+        return bytes;
     }
 
     /**

@@ -78,6 +78,12 @@ final class EventStore {
         return delivery.waiting();
     }
 
+    /** Returns the pending runs, sorted by the id of their first event. */
+    List<Batch> waitingRuns() {
+        readEvents();
+        return delivery.waitingRuns();
+    }
+
     /** Calls a check before each {@link #append}. */
     void checkEdits(Runnable check) {
         editCheck = check;
@@ -122,18 +128,26 @@ final class EventStore {
     List<ProtocolException> merge(Batch batch, Effect effect) throws ProtocolException {
         apply(batch, effect);
         Batch ready = delivery.pollReady();
-        if (ready == null) {
+        if (ready == null && batch.waiting.isEmpty()) {
             return List.of();
         }
         List<ProtocolException> refused = new ArrayList<>();
-        for (; ready != null; ready = delivery.pollReady()) {
+        applyReady(ready, effect, refused);
+        for (Batch run : batch.waiting) {
+            applyReady(run, effect, refused);
+        }
+        return refused;
+    }
+
+    /* Applies or buffers a run, and applies the pending runs that become ready. */
+    private void applyReady(@Nullable Batch first, Effect effect, List<ProtocolException> refused) {
+        for (Batch run = first; run != null; run = delivery.pollReady()) {
             try {
-                apply(ready, effect);
+                apply(run, effect);
             } catch (ProtocolException e) {
                 refused.add(e);
             }
         }
-        return refused;
     }
 
     /** Applies all of a batch or nothing. */

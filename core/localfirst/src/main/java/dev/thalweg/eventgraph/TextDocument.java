@@ -82,6 +82,18 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         return rope.text(from, to);
     }
 
+    /**
+     * Returns what the {@linkplain #waiting pending} events insert, in the order in which each author typed it. This is
+     * all that can be recovered from them if the events that they depend on are lost.
+     */
+    public String waitingText() {
+        StringBuilder text = new StringBuilder();
+        for (Batch run : store.waitingRuns()) {
+            text.append(((Chars) run.inserted).chars(), 0, run.inserted.length());
+        }
+        return text.toString();
+    }
+
     void requireRange(int from, int to) {
         if (from < 0 || to < from || to > rope.length()) {
             throw new IllegalArgumentException(
