@@ -69,7 +69,7 @@ final class ClosedReplicas {
      * @param agent the agent of the replica
      */
     void peerSeen(String agent) {
-        watch(prefix + agent);
+        watch(prefix + ReplicaLoader.replicaOf(agent));
     }
 
     private void watch(String name) {

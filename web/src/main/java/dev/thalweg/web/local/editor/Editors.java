@@ -145,7 +145,7 @@ public final class Editors {
                 answer.accept(true);
             }
         }, ids, text, side, BrowserStorage.get(key), (document, stored, sharingState, storage, note) -> {
-            BrowserStorage.put(key, document.agent());
+            BrowserStorage.put(key, ReplicaLoader.replicaOf(document.agent()));
             pane.begin(document, stored, sharingState, storage, note, "thalweg-text/" + text, this::peerSeen);
             if (sharing.isShared()) {
                 connectToService(pane);

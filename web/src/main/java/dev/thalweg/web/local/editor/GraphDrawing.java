@@ -43,7 +43,7 @@ final class GraphDrawing {
             GraphRuns.Run run = runs.get(i);
             int lane = lane(latest, run.agent());
             int count = run.end() - run.from();
-            int own = run.agent().equals(replica.agent()) ? replica.shared() : Integer.MAX_VALUE;
+            int own = replica.sharedOf(run.agent());
             int shared = Math.max(0, Math.min(count, own - run.sequence()));
             boolean onlyHere = shared < count;
             for (int parent : run.parents()) {

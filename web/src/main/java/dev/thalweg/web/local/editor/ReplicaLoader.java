@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads a replica of a text: the previous one of this tab, or one of a closed page, or else a new one. A page holds a
- * lock on the name of each of its replicas, so that no two pages write as the same agent.
+ * lock on the name of each of its replicas, so that no two pages write to the same stream.
+ *
+ * <p>The agent is new each time, because the stream may be an old copy: it is the name of the replica, a dot and random
+ * characters.
  */
 final class ReplicaLoader {
     private static final int MAX_RECORDS = 200;
     private static final double PATIENCE = 2_000;
     private static final int NAME_LENGTH = 8;
+    private static final int AGENT_LENGTH = 6;
 
     private final @Nullable Journal journal;
     private final Names names;
@@ -70,12 +74,22 @@ final class ReplicaLoader {
         return "text/" + Percent.encode(text) + "/";
     }
 
+    /** Returns the name of the replica that an agent belongs to. */
+    static String replicaOf(String agent) {
+        int dot = agent.indexOf('.');
+        return dot < 0 ? agent : agent.substring(0, dot);
+    }
+
+    private String newAgent(String replica) {
+        return replica + "." + ids.uuid().substring(0, AGENT_LENGTH);
+    }
+
     /**
      * Loads a replica.
      *
      * @param journal null if nothing can be stored
      * @param side the first letter of its agent
-     * @param remembered the previous agent of this tab, or null
+     * @param remembered the name of this tab's previous replica, or null
      */
     static void open(@Nullable Journal journal, Names names, Ids ids, String text, String side,
             @Nullable String remembered, Done done) {
@@ -132,7 +146,7 @@ final class ReplicaLoader {
                     return;
                 }
                 try {
-                    TextDocument document = stored.document(agent);
+                    TextDocument document = stored.document(newAgent(agent));
                     ReplicaStorage.SharingState sharingState = own ? stored.sharingState()
                             : new ReplicaStorage.SharingState(stored.sharingState().shared(), true);
                     done.opened(document, document.graph().size(), sharingState, storage, "");
@@ -148,14 +162,11 @@ final class ReplicaLoader {
         });
     }
 
-    /*
-     * The new replica has a new agent: under the old one, it could create events with ids that other replicas already
-     * know.
-     */
     private void fresh(Journal database, ReplicaStorage.@Nullable StoredReplica rest, String note) {
-        String agent = side + "-" + ids.uuid().substring(0, NAME_LENGTH);
-        names.claim(prefix + agent, 0, held -> {
-            ReplicaStorage storage = new ReplicaStorage(database, prefix + agent, MAX_RECORDS);
+        String replica = side + "-" + ids.uuid().substring(0, NAME_LENGTH);
+        names.claim(prefix + replica, 0, held -> {
+            ReplicaStorage storage = new ReplicaStorage(database, prefix + replica, MAX_RECORDS);
+            String agent = newAgent(replica);
             TextDocument document = rest == null ? new TextDocument(agent) : rest.readable(agent);
             done.opened(document, 0, ReplicaStorage.SharingState.NEW, storage, note);
         });

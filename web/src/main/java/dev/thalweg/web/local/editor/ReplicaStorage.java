@@ -87,7 +87,7 @@ final class ReplicaStorage {
         /**
          * Returns the stored document.
          *
-         * @param agent the agent that wrote the stream
+         * @param agent the agent for new edits
          */
         TextDocument document(String agent) throws ProtocolException {
             TextDocument document = whole ? TextDocument.load(agent, events.get(0)) : new TextDocument(agent);

@@ -17,15 +17,17 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.sync.LocalReplica;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A user's replica of a text: it applies edits, stores them and exchanges events with all other replicas. */
 /*
- * Events are stored before they are sent. A page may be closed at any moment, and the next one continues under the same
- * agent. If it had sent events that it did not store, it would create different events with the same ids.
+ * Events are stored before they are sent. Each page edits under a new agent. The "own" events of a replica are those
+ * of all its agents, numbered in the order in which they were made.
  *
  * A replica that goes online sends its version vector. Replicas with more events send them, and those with fewer
  * request them. From then on, new events are sent immediately. After merging events, a replica sends its version vector
@@ -45,6 +47,8 @@ final class TextReplica {
     private final Transport transport;
     private final View view;
     private final Carets carets;
+    /* For each agent of this replica: the number of own events before its first one. */
+    private final Map<String, Integer> offsets = new HashMap<>();
     /* The number of own events that another replica is known to have, and the number of own events in the journal. */
     private int shared;
     private int ownStored;
@@ -115,7 +119,28 @@ final class TextReplica {
         carets = new Carets(history, timers, transport, this::notifyChanged);
         shared = sharingState.shared();
         online = sharingState.online();
-        ownStored = stored == 0 ? 0 : own();
+        numberOwnEvents();
+        ownStored = stored == 0 ? 0 : ofThisPage();
+    }
+
+    private void numberOwnEvents() {
+        Map<String, Integer> versions = document.versionVector();
+        Map<Integer, String> earlier = new TreeMap<>();
+        for (String other : versions.keySet()) {
+            if (!other.equals(agent()) && ReplicaLoader.replicaOf(other).equals(ReplicaLoader.replicaOf(agent()))) {
+                earlier.put(document.graph().find(new EventId(other, 0)), other);
+            }
+        }
+        int before = 0;
+        for (String other : earlier.values()) {
+            offsets.put(other, before);
+            before += versions.getOrDefault(other, 0);
+        }
+        offsets.put(agent(), before);
+    }
+
+    private int ofThisPage() {
+        return document.versionVector().getOrDefault(agent(), 0);
     }
 
     /** Stores events that are not stored yet, and starts synchronizing if the replica is online. */
@@ -154,12 +179,18 @@ final class TextReplica {
 
     /** Returns the number of events that this replica created. */
     int own() {
-        return document.versionVector().getOrDefault(agent(), 0);
+        return offsets.getOrDefault(agent(), 0) + ofThisPage();
     }
 
     /** Returns the number of own events that another replica has. */
     int shared() {
         return Math.min(own(), shared);
+    }
+
+    /** Returns a number below which another replica has the events of an agent. */
+    int sharedOf(String agent) {
+        Integer offset = offsets.get(agent);
+        return offset == null ? Integer.MAX_VALUE : shared - offset;
     }
 
     /** Returns the number of events of this replica that another one is missing. */
@@ -177,9 +208,10 @@ final class TextReplica {
         int at = 0;
         for (Authorship each : history.blame(0, document.length())) {
             EventId first = each.first();
-            int own = Math.min(each.length(), Math.max(0, shared() - first.sequence()));
-            if (first.agent().equals(agent()) && own < each.length()) {
-                ranges.take(at + own, at + each.length(), first.sequence() + each.length());
+            int own = Math.min(each.length(), Math.max(0, sharedOf(first.agent()) - first.sequence()));
+            if (own < each.length()) {
+                ranges.take(at + own, at + each.length(),
+                        offsets.getOrDefault(first.agent(), 0) + first.sequence() + each.length());
             }
             at += each.length();
         }
@@ -257,7 +289,7 @@ final class TextReplica {
 
     private void store(byte[] events, Outcome<StreamExtent> outcome) {
         Map<String, Integer> before = document.versionVector();
-        int own = own();
+        int own = ofThisPage();
         before.put(agent(), ownStored);
         JsonArray fresh = TextJson.runs(document, before);
         storage.save(events, Outcome.then(outcome, extent -> {
@@ -394,8 +426,17 @@ final class TextReplica {
         notifyChanged();
     }
 
-    /** Records that another replica has this replica's events before a number. */
-    void sharedUpTo(int next) {
+    /**
+     * Records which of the own events another replica has.
+     *
+     * @param events returns how many events of an agent it has
+     */
+    void sharedWith(ToIntFunction<String> events) {
+        int next = 0;
+        for (Map.Entry<String, Integer> offset : offsets.entrySet()) {
+            int count = events.applyAsInt(offset.getKey());
+            next = count == 0 ? next : Math.max(next, offset.getValue() + count);
+        }
         int theirs = Math.min(own(), next);
         if (theirs > shared) {
             shared = theirs;
@@ -406,7 +447,7 @@ final class TextReplica {
     }
 
     private void take(Message.Has has) {
-        sharedUpTo(has.versions().getOrDefault(agent(), 0));
+        sharedWith(agent -> has.versions().getOrDefault(agent, 0));
         if (has.wish() == Message.Wish.NONE) {
             if (isMore(has.versions(), document.versionVector())) {
                 // The events may have arrived there over the service, which this replica may not be able to reach.

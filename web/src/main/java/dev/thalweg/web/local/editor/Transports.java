@@ -151,7 +151,7 @@ final class Transports implements TextReplica.Transport, SyncSession.Listener<Te
         TextReplica mine = replica;
         SyncLink<TextChange> there = service;
         if (mine != null && there != null) {
-            mine.sharedUpTo(there.session().acknowledgedEvents(mine.agent()));
+            mine.sharedWith(agent -> there.session().acknowledgedEvents(agent));
         }
         reach(Reach.SERVICE);
     }

@@ -207,6 +207,24 @@ class TextReplicaTest {
     }
 
     @Test
+    void usesANewAgentForEachPage() {
+        MemoryJournal journal = new MemoryJournal();
+        ReplicaSimulation.Chance ids = new ReplicaSimulation.Chance(7);
+        List<String> agents = new ArrayList<>();
+        for (int page = 0; page < 3; page++) {
+            ReplicaLoader.open(journal, (name, patience, answer) -> answer.accept(true), ids, "t", "a", null,
+                    (document, stored, sharingState, storage, note) -> {
+                        assertThat(document.length()).isEqualTo(agents.size());
+                        agents.add(document.agent());
+                        document.insert(0, "x");
+                        storage.save(document.encodeFrom(stored), Outcome.ignored());
+                    });
+        }
+        assertThat(agents).hasSize(3).doesNotHaveDuplicates().extracting(ReplicaLoader::replicaOf)
+                .containsOnly(ReplicaLoader.replicaOf(agents.get(0)));
+    }
+
+    @Test
     void opensAReplicaWithoutALock() {
         MemoryJournal journal = new MemoryJournal();
         for (String agent : List.of("a-1", "a-2", "a-3", "b-1")) {
@@ -343,7 +361,7 @@ class TextReplicaTest {
                 client.sync(new Outcome<>() {
                     @Override
                     public void succeeded(SyncClient.SyncReport report) {
-                        replica.sharedUpTo(client.acknowledgedEvents(agent));
+                        replica.sharedWith(client::acknowledgedEvents);
                     }
 
                     @Override
