@@ -206,9 +206,15 @@ export interface TextOptions extends SessionOptions, WaitOptions {
      * Where the text is stored, so that it can be edited without a connection: the name of a database in browsers, a folder in
      * Node.js. By default, it is only in memory.
      *
-     * All tabs of a browser can use a database at the same time, but only one process can use a folder.
+     * All tabs of a browser can use a database at the same time, but only one process can use a folder. A store keeps
+     * texts by tenant and name. It is not encrypted: use one for each user.
      */
     readonly store?: string | undefined;
+    /**
+     * Sends the stored text to this server even if it belongs to another one. Without this option, nothing is exchanged
+     * then, and the status of the failure is 412.
+     */
+    readonly adopt?: boolean | undefined;
 }
 
 /**
@@ -236,7 +242,11 @@ export interface SessionEvents<Change> {
     /** Remote edits were merged into the document. */
     readonly changed: { readonly changes: readonly Change[] };
     readonly state: { readonly state: SessionState };
-    /** A request failed. The session retries it if `retryable` is true. `status` is the HTTP status, or 0 without a response. */
+    /**
+     * A request failed, or the store is full or damaged. The session continues if `retryable` is true. `status` is the HTTP
+     * status, or 0 without a response. After 410 (the text was deleted) and 409 (the server has other edits with the same
+     * ids), the text can still be read, and {@link openText} opens the one that the server has.
+     */
     readonly failed: { readonly message: string; readonly status: number; readonly retryable: boolean };
     /** A presence value was set, or removed if there is no `value`. */
     readonly present: { readonly namespace: string; readonly key: string; readonly value?: JsonValue };
@@ -249,9 +259,20 @@ export class Session<Change = Edit | TableChange> {
     /**
      * Resolves once the server has all current local edits and this replica has all those of the server. While the session
      * is offline, the promise stays pending. It rejects when the session is closed, and when the token does not allow the
-     * pending edits. If the text has a store, all edits are in it then, too.
+     * pending edits. If the text has a store, all edits are in it then, too, unless the store has failed.
      */
     synced(options?: WaitOptions): Promise<void>;
+    /** Resolves once the store on this device has all current edits. Rejects if the store fails, or if there is none. */
+    stored(options?: WaitOptions): Promise<void>;
+    /** Whether there are edits that the server has not acknowledged, including those from the store. */
+    readonly dirty: boolean;
+    /**
+     * The texts that the store keeps because they can never be sent as edits, oldest first: copies of this text that the
+     * server has rejected or deleted, and what edits inserted that depend on a damaged record.
+     */
+    readonly unsentTexts: readonly string[];
+    /** Deletes the {@link unsentTexts} from the store. */
+    discardUnsentTexts(): Promise<void>;
     /** Closes the connection. The document remains editable. */
     disconnect(): void;
     /** Connects again after {@link disconnect}. */
@@ -261,6 +282,7 @@ export class Session<Change = Edit | TableChange> {
     /**
      * Closes the session permanently. Pending edits are stored and sent before, for at most five seconds and not while
      * disconnected. All promises that are pending then reject. The document remains usable, but later edits are not stored.
+     * The promise rejects if there are edits that the server lacks and the store failed to write.
      */
     close(): Promise<void>;
     /** @deprecated Use {@link close}. This method does not send pending edits. */
@@ -325,14 +347,23 @@ export class Session<Change = Edit | TableChange> {
 export function openText(name: string, options: TextOptions): Promise<{ readonly text: TextDocument; readonly session: Session<Edit> }>;
 
 /**
+ * Deletes all documents of a store, for example at logout, and closes their sessions in all tabs. Rejects with the status 409,
+ * and deletes nothing, while the store has unsent edits.
+ *
+ * @param store see {@link TextOptions.store}
+ * @param options with `force`, unsent edits are deleted, too
+ */
+export function clearStore(store: string, options?: { readonly force?: boolean | undefined }): Promise<void>;
+
+/**
  * Synchronizes a text, or tables by handle, with all replicas that connect to the same document name. The session retries
  * until the server is available; the document remains editable meanwhile. A document has one session: connecting it again
  * closes the previous one.
  *
  * If the token allows reading only, local edits throw an error with the code `state`, and remote edits are still merged.
  *
- * **Warning:** persist the document before its edits are sent, as {@link openText} does, or use a new agent name after each
- * restart. Otherwise the replica would reuse the ids of events that other replicas already have.
+ * **Warning:** use a new agent name whenever you load a document, as {@link openText} does. Otherwise a replica that starts
+ * from an older copy reuses the ids of events that other replicas already have.
  *
  * @param url the server, for example `http://localhost:7070`
  * @param name the name of the document on the server

@@ -75,19 +75,33 @@ async function lockFolder(fs, { rmSync }, path, folder) {
 const folders = new Map();
 const files = new Map();
 
-/** Opens the file of a text in a folder, for TextStore.java. Its methods do what LogJournal.LogFile demands. */
+const nodeModules = () => Promise.all(["node:fs/promises", "node:fs", "node:path", "node:crypto"].map(builtin));
+
+/** Opens the file of a text in a folder, for FolderStore.java. The text "" has what concerns the whole folder. */
 async function openFile(store, text) {
-    const [fs, sync, path, { createHash }] =
-        await Promise.all(["node:fs/promises", "node:fs", "node:path", "node:crypto"].map(builtin));
-    const folder = path.resolve(store);
-    const readable = text.replace(/[^\w-]+/g, "_").slice(0, 60);
-    const place = path.join(folder, `${readable}-${createHash("sha256").update(text).digest("hex").slice(0, 16)}.journal`);
-    await files.get(place)?.closing;
-    if (files.has(place)) {
-        throw new Error(`this process has already opened the text ${text}`);
+    const [, , , { createHash }] = await nodeModules();
+    const readable = text.replace(/[^\w-]+/g, "_").slice(0, 60) || "store";
+    return shareFile(store, `${readable}-${createHash("sha256").update(text).digest("hex").slice(0, 16)}.journal`);
+}
+
+/** Returns the same object to all who have a file open. Each of them calls `close` once. */
+async function shareFile(store, name) {
+    const modules = await nodeModules();
+    const place = modules[2].resolve(store, name);
+    while (files.get(place)?.closing) {
+        await files.get(place).closing;
     }
-    const state = {};
+    const state = files.get(place) ?? { count: 0 };
     files.set(place, state);
+    state.count++;
+    return (state.file ??= readFile(modules, place, state)).catch((error) => {
+        throw Object.assign(new Error(`the store ${store} cannot be opened: ${error.message}`), { code: "service" });
+    });
+}
+
+/** Reads a file. The methods of the result do what LogJournal.LogFile demands. */
+async function readFile([fs, sync, path], place, state) {
+    const folder = path.dirname(place);
     const users = folders.get(folder) ?? { count: 0, unlock: lockFolder(fs, sync, path, folder) };
     folders.set(folder, users);
     users.count++;
@@ -100,6 +114,7 @@ async function openFile(store, text) {
     };
 
     let handle;
+    let owner;
     let failed = false;
     let last = Promise.resolve();
     const inOrder = (task) => {
@@ -113,6 +128,10 @@ async function openFile(store, text) {
         await task(before);
         failed = false;
     });
+    const closeHandle = async () => {
+        await handle?.close();
+        handle = undefined;
+    };
     try {
         await users.unlock;
         const content = await fs.readFile(place).catch((error) => {
@@ -121,13 +140,15 @@ async function openFile(store, text) {
             }
             return new Uint8Array();
         });
-        handle = await fs.open(place, "a");
         return {
+            path: place,
             content,
+            owner: () => owner ??= openFile(folder, ""),
             append: (bytes) => write(async (unusable) => {
                 if (unusable) {
                     throw new Error("an earlier write failed");
                 }
+                handle ??= await fs.open(place, "a");
                 await handle.appendFile(bytes);
                 await handle.datasync();
             }),
@@ -139,20 +160,26 @@ async function openFile(store, text) {
                 } finally {
                     await next.close();
                 }
-                await handle?.close();
-                handle = undefined;
+                await closeHandle();
                 await fs.rename(`${place}.new`, place);
                 if (process.platform !== "win32") { // Windows cannot open folders.
                     const entries = await fs.open(folder, "r");
                     await entries.sync().finally(() => entries.close());
                 }
-                handle = await fs.open(place, "a");
             }),
-            close: () => {
-                state.closing = inOrder(async () => {
-                    await handle?.close();
-                    await leave();
-                });
+            remove: () => inOrder(async () => {
+                failed = true; // Nothing can be appended to a file without its header.
+                await closeHandle();
+                await Promise.all([place, `${place}.new`].map((file) => fs.rm(file, { force: true })));
+            }),
+            close: async () => {
+                if (--state.count === 0) {
+                    await (state.closing = inOrder(async () => {
+                        await closeHandle().catch(() => {});
+                        await owner?.then((file) => file.close(), () => {});
+                        await leave();
+                    }));
+                }
             },
         };
     } catch (error) {
@@ -161,8 +188,40 @@ async function openFile(store, text) {
     }
 }
 
+/** Deletes the documents of a folder, and its files. */
+async function clearFolder(store, options) {
+    const [fs, , path] = await nodeModules();
+    const folder = path.resolve(store);
+    const stored = await fs.readdir(folder).catch((error) => error.code === "ENOENT" ? [] : Promise.reject(error));
+    const unwritten = [...files.keys()].filter((place) => path.dirname(place) === folder);
+    const names = [...stored, ...unwritten].map((name) => /[\w-]*-[0-9a-f]{16}\.journal(?=$|\.new$)/.exec(name)?.[0]);
+    const open = [];
+    try {
+        for (const name of new Set(names.filter(Boolean))) {
+            open.push(await shareFile(store, name));
+        }
+        await DocumentFunctions.clearStore(store, options, open);
+        await Promise.all(open.map((file) => file.remove()));
+    } finally {
+        await Promise.all(open.map((file) => file.close()));
+    }
+}
+
+/** Settles when the stores that are being cleared are. */
+let clearing;
+
 export { InsecureTokenProvider, Session, TextDocument };
-export const openText = (name, options) => DocumentFunctions.openText(name, options, openFile);
+export const openText = async (name, options) => {
+    await clearing;
+    return DocumentFunctions.openText(name, options, openFile);
+};
+export const clearStore = (store, options) => {
+    const cleared = Promise.resolve(clearing).then(() => typeof indexedDB === "undefined" && typeof store === "string"
+        ? clearFolder(store, options)
+        : DocumentFunctions.clearStore(store, options));
+    clearing = cleared.catch(() => {});
+    return cleared;
+};
 export const connect = (document, url, name, options) => document instanceof TextDocument
     ? DocumentFunctions.connectText(document, url, name, options)
     : DocumentFunctions.connectTables(document, url, name, options);

@@ -14,6 +14,7 @@ const sidebar = [
     page("Choose a data type", "data-types"),
     page("Concepts", "concepts"),
     page("Offline and reconnecting", "offline"),
+    page("Stores on devices", "stores"),
     page("Glossary", "glossary"),
   ]),
   section("Service documents", [

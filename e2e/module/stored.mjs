@@ -48,7 +48,6 @@ await assert.rejects(openText(`${name}-new`, { ...options, store, tokenProvider:
 const online = await openText(name, { ...options, store });
 assert.equal(online.text.text, "offline\n");
 await online.session.synced();
-await assert.rejects(openText(name, { ...options, store }), /already opened/);
 console.log("offline");
 
 assert.equal(await run("second"), "refused");
@@ -80,7 +79,7 @@ await rejected;
 assert.deepEqual((await readdir(store)).filter((name) => name.startsWith("lock.")), []);
 console.log("crash");
 
-await writeFile(file, "something else");
-await assert.rejects(openText(name, { ...options, store }), /not a journal/);
+await writeFile(file, "thalweg journal 2\n");
+await assert.rejects(openText(name, { ...options, store }), /minutes-.*\.journal cannot be read: .*not a journal of this version/);
 console.log("other files");
 process.exit(0);

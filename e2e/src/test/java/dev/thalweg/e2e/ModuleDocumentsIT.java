@@ -20,12 +20,12 @@ class ModuleDocumentsIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String PROJECT = "samples/module";
     private static final String OPEN = """
-            async ({ url, line }) => {
-                const { InsecureTokenProvider, openText } = await import("/module/thalweg-local.js");
+            async ({ url, line, name = "tabs" }) => {
+                const { clearStore, InsecureTokenProvider, openText } = await import("/module/thalweg-local.js");
                 const tokenProvider = new InsecureTokenProvider("12345", "Ada");
-                const { text, session } = await openText("tabs", { url, tokenProvider, store: "notes" });
+                const { text, session } = await openText(name, { url, tokenProvider, store: "notes" });
                 text.insert(text.length, line);
-                Object.assign(globalThis, { text, session });
+                Object.assign(globalThis, { text, session, clearStore });
                 return text.text;
             }""";
 
@@ -49,6 +49,12 @@ class ModuleDocumentsIT {
     void textsInAFolder(@TempDir Path folder) throws Exception {
         assertThat(run("stored.mjs", "thalweg-local.js", folder.toString())).containsExactly("offline", "one process",
                 "crash", "other files");
+    }
+
+    @Test
+    void foldersAreCopiedDamagedAndCleared(@TempDir Path folder) throws Exception {
+        assertThat(run("stores.mjs", "thalweg-local.js", folder.toString())).containsExactly("copied", "opened twice",
+                "tenants", "damaged", "cleared", "released");
     }
 
     @Test
@@ -81,5 +87,51 @@ class ModuleDocumentsIT {
         first.reload();
         assertThat(first.evaluate(OPEN, Map.of("url", unavailable, "line", "")))
                 .isEqualTo("offline\nfirst\nsecond\nlast\n");
+    }
+
+    private String open(Page page, String name, String line) {
+        return (String) page.evaluate(OPEN, Map.of("url", browser.server().address(""), "name", name, "line", line));
+    }
+
+    @Test
+    void theLastEditsOfAPageAreNotLost() {
+        Page page = browser.builtPage("/module/package.json", new Browser.NewContextOptions());
+        open(page, "reloads", "");
+        String expected = "";
+        for (int i = 0; i < 3; i++) {
+            page.waitForResponse("**/package.json", () -> page.evaluate("""
+                    () => {
+                        session.disconnect();
+                        addEventListener("pagehide", () => text.insert(text.length, "hide "));
+                        text.insert(text.length, "turn ");
+                        location.reload();
+                    }"""));
+            page.waitForFunction("() => !globalThis.session");
+            expected += "turn hide ";
+            assertThat(open(page, "reloads", "")).isEqualTo(expected);
+        }
+        page.waitForFunction("() => localStorage.length === 0");
+    }
+
+    @Test
+    void aTabSendsTheEditsOfAClosedOneAndClearsTheStoreForAll() {
+        Page first = browser.builtPage("/module/package.json", new Browser.NewContextOptions());
+        Page second = browser.beside(first);
+        for (Page page : List.of(first, second)) {
+            open(page, "closed-tab", "");
+            page.evaluate("() => session.disconnect()");
+        }
+        second.evaluate("() => { text.insert(0, 'offline'); return session.stored(); }");
+        second.close();
+        assertThat(first.evaluate("() => clearStore('notes').catch(error => error.status)")).isEqualTo(409);
+        first.evaluate("() => { session.connect(); return session.synced(); }");
+
+        Page third = browser.beside(first);
+        open(third, "closed-tab", "");
+        third.evaluate("() => session.synced()");
+        first.evaluate("() => clearStore('notes')");
+        third.waitForFunction("() => session.state === 'closed'");
+        assertThat(first.evaluate("async () => (await indexedDB.databases()).length")).isEqualTo(0);
+        assertThat(open(third, "closed-tab", "")).isEqualTo("offline");
     }
 }

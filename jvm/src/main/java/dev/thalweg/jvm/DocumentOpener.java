@@ -12,7 +12,9 @@ import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.sync.internal.StoredText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +37,8 @@ final class DocumentOpener {
     private final List<SharedDocument<?>> documents = new ArrayList<>();
     private final Map<Path, TextFolder> folders = new HashMap<>();
     private final IdentityHashMap<BlockingJournal, TextFolder> journals = new IdentityHashMap<>();
+    /* What waits for a store to be cleared, or null if none is being cleared. */
+    private @Nullable List<Runnable> afterClearing;
     private boolean closing;
 
     DocumentOpener(JvmPlatform platform, ClientSettings settings) {
@@ -60,7 +64,7 @@ final class DocumentOpener {
     }
 
     /* Futures of a closed client would be cancelled, without a reason. */
-    private <R> CompletableFuture<R> ask(Consumer<Outcome<R>> question) {
+    private <R extends @Nullable Object> CompletableFuture<R> ask(Consumer<Outcome<R>> question) {
         platform.requireOpen();
         return platform.ask(outcome -> {
             if (closing) {
@@ -127,31 +131,34 @@ final class DocumentOpener {
 
     /** Opens a text that is kept in memory. */
     CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl) {
-        return openText(nameOrUrl, false, () -> TextFolder.inMemory(platform));
+        DocumentUrl url = locateText(nameOrUrl);
+        return ask(outcome -> text(url, null).start(outcome));
     }
 
     /** Opens a text that is stored in a folder. */
-    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, Path folder) {
-        return openText(nameOrUrl, true, () -> folder(folder.toAbsolutePath().normalize()));
+    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, Path folder, boolean adopt) {
+        return openText(nameOrUrl, adopt, () -> folder(folder.toAbsolutePath().normalize()));
     }
 
     /** Opens a text that is stored in a journal. */
-    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, BlockingJournal journal) {
-        return openText(nameOrUrl, true,
-                () -> journals.computeIfAbsent(journal, opened -> TextFolder.of(platform, opened)));
+    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, BlockingJournal journal, boolean adopt) {
+        return openText(nameOrUrl, adopt, () -> journal(journal));
     }
 
     private interface Storage {
         TextFolder open() throws IOException;
     }
 
-    /* Without a connection, only a text that is stored can be opened, because edits of others would be lost. */
-    private CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, boolean offline, Storage storage) {
+    private DocumentUrl locateText(String nameOrUrl) {
         if (settings.service() != null) {
             throw new IllegalStateException("this client opens no texts, because its service has no URL");
         }
-        DocumentUrl url = settings.locate(nameOrUrl);
-        return ask(outcome -> {
+        return settings.locate(nameOrUrl);
+    }
+
+    private CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, boolean adopt, Storage storage) {
+        DocumentUrl url = locateText(nameOrUrl);
+        return ask(outcome -> afterClearing(() -> {
             TextFolder texts;
             try {
                 texts = storage.open();
@@ -160,18 +167,89 @@ final class DocumentOpener {
                         + e.getMessage()));
                 return;
             }
-            texts.read(url.documentId(), Outcome.then(outcome, stored -> {
-                SyncedText text = kept(end -> new SyncedText(platform,
-                        new SyncedText.Source(url.endpoint(), url.documentId(), settings.tokens()), stored.document(),
-                        stored.events(), stored.journal(), end));
-                if (stored.events() > 0) {
-                    text.start();
-                    outcome.succeeded(text);
-                } else {
-                    text.start(offline, outcome);
-                }
+            StoredText.open(texts.store(), url, adopt, platform.platform().timers(), Outcome.then(outcome, stored -> {
+                SyncedText text = text(url, stored);
+                texts.reportDamage(text::reportStoreFailure);
+                text.start(outcome);
             }));
+        }));
+    }
+
+    private SyncedText text(DocumentUrl url, @Nullable StoredText stored) {
+        return kept(end -> new SyncedText(platform, url, settings.tokens(), stored, end));
+    }
+
+    /** Deletes the documents and the files of a folder. */
+    CompletableFuture<@Nullable Void> clearStore(Path folder, boolean force) {
+        Path path = folder.toAbsolutePath().normalize();
+        return clearing(outcome -> {
+            Consumer<IOException> failed = e -> outcome.failed(
+                    Failure.permanent(0, "the store " + path + " cannot be cleared: " + e.getMessage()));
+            if (!folders.containsKey(path) && !Files.exists(path)) {
+                outcome.succeeded(true);
+                return;
+            }
+            try {
+                TextFolder texts = folder(path);
+                texts.clear(force, Outcome.then(outcome, empty -> {
+                    folders.remove(path);
+                    texts.close();
+                    try {
+                        if (empty) {
+                            TextFolder.deleteFiles(path);
+                        }
+                        outcome.succeeded(true);
+                    } catch (IOException e) {
+                        failed.accept(e);
+                    }
+                }));
+            } catch (IOException e) {
+                failed.accept(e);
+            }
         });
+    }
+
+    /** Deletes the documents of a journal. */
+    CompletableFuture<@Nullable Void> clearStore(BlockingJournal journal, boolean force) {
+        return clearing(outcome -> journal(journal).clear(force, outcome));
+    }
+
+    private CompletableFuture<@Nullable Void> clearing(Consumer<Outcome<Boolean>> task) {
+        return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> afterClearing(() -> {
+            List<Runnable> later = new ArrayList<>();
+            afterClearing = later;
+            task.accept(new Outcome<>() {
+                @Override
+                public void succeeded(Boolean done) {
+                    proceed(later);
+                    outcome.succeeded(null);
+                }
+
+                @Override
+                public void failed(Failure failure) {
+                    proceed(later);
+                    outcome.failed(failure);
+                }
+            });
+        }));
+    }
+
+    private void proceed(List<Runnable> later) {
+        afterClearing = null;
+        later.forEach(this::afterClearing);
+    }
+
+    /* A text that was opened while its store is being cleared would lose its folder. */
+    private void afterClearing(Runnable task) {
+        if (afterClearing == null) {
+            task.run();
+        } else {
+            afterClearing.add(task);
+        }
+    }
+
+    private TextFolder journal(BlockingJournal journal) {
+        return journals.computeIfAbsent(journal, opened -> TextFolder.of(platform, opened));
     }
 
     private TextFolder folder(Path path) throws IOException {

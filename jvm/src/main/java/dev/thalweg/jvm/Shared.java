@@ -34,6 +34,8 @@ public abstract class Shared<T> implements AutoCloseable {
     private boolean notifying;
     private boolean closing;
     private volatile boolean ended;
+    /* The failure that has closed a value that remains readable. */
+    private volatile @Nullable Failure readableAfter;
 
     /**
      * @param name  for error messages, such as {@code document plan}
@@ -83,9 +85,9 @@ public abstract class Shared<T> implements AutoCloseable {
         }
     }
 
-    /** Returns what a function returns for the value. */
+    /** Returns what a function returns for the value. A text can still be read after a failure has closed it. */
     public final <R extends @Nullable Object> R read(Function<? super T, ? extends R> function) {
-        return run(() -> function.apply(value));
+        return inspect(() -> function.apply(value));
     }
 
     /**
@@ -179,6 +181,32 @@ public abstract class Shared<T> implements AutoCloseable {
         });
     }
 
+    /** Like {@link #run}, but also after {@link #keepReadable}. */
+    final <R extends @Nullable Object> R inspect(JvmPlatform.Task<R> task) {
+        requireReadable();
+        return platform.runAndWait(() -> {
+            requireReadable();
+            return task.run();
+        });
+    }
+
+    /** Permits reading the value after a failure has ended this. */
+    final void keepReadable(Failure reason) {
+        readableAfter = reason;
+    }
+
+    private void requireReadable() {
+        if (readableAfter == null) {
+            requireOpen();
+        }
+    }
+
+    /** Returns why edits are lost if this is closed now, or null if there is no such failure. */
+    @Nullable
+    Failure loss() {
+        return null;
+    }
+
     /** Starts a task on the client's thread and returns what it reports. */
     final <R extends @Nullable Object> CompletableFuture<R> future(Consumer<Answer<R>> task) {
         requireOpen();
@@ -215,7 +243,7 @@ public abstract class Shared<T> implements AutoCloseable {
     final void startClosing() {
         if (!closing && !ended) {
             closing = true;
-            flush(() -> end(null));
+            flush(() -> end(loss()));
         }
     }
 
@@ -248,7 +276,8 @@ public abstract class Shared<T> implements AutoCloseable {
 
     private void requireOpen() {
         if (ended) {
-            throw new IllegalStateException(name + " is closed");
+            Failure reason = readableAfter;
+            throw new IllegalStateException(name + " is closed" + (reason == null ? "" : ": " + reason.message()));
         }
     }
 }

@@ -2,8 +2,11 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
+import dev.thalweg.sync.internal.StoredText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +26,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private final String id;
     private final List<UnsentEdit> unsent = new ArrayList<>();
     private @Nullable Consumer<? super UnsentEdit> unsentListener;
+    private final List<Failure> storeFailures = new ArrayList<>();
+    private @Nullable Consumer<? super ServiceException> storeListener;
     private boolean disconnected;
 
     SharedDocument(JvmPlatform platform, String id, T value, Runnable onEnd) {
@@ -40,6 +45,85 @@ public abstract class SharedDocument<T> extends Shared<T> {
      */
     public final CompletableFuture<@Nullable Void> synced() {
         return future(this::whenSynced);
+    }
+
+    /**
+     * Returns a future that completes when the store on this device has all edits made so far. It fails with a
+     * {@link ServiceException} if the store does, and with an {@link IllegalStateException} if there is no store.
+     */
+    public final CompletableFuture<@Nullable Void> stored() {
+        return future(answer -> requireStore().whenStored(completing(answer)));
+    }
+
+    /** Returns whether there are edits that the service has not acknowledged, including those of earlier openings. */
+    public final boolean isDirty() {
+        return inspect(this::hasPendingEdits);
+    }
+
+    /**
+     * Returns the texts that the store keeps because they can never be sent as edits, oldest first: copies of this text
+     * that the service has rejected or deleted, and what edits inserted that depend on a damaged record.
+     */
+    public final List<String> unsentTexts() {
+        return inspect(() -> {
+            StoredText store = store();
+            return store == null ? List.<String>of() : store.unsentTexts();
+        });
+    }
+
+    /** Deletes the {@link #unsentTexts} from the store. The future fails like that of {@link #stored}. */
+    public final CompletableFuture<@Nullable Void> discardUnsentTexts() {
+        return future(answer -> requireStore().discardUnsentTexts(completing(answer)));
+    }
+
+    /**
+     * Sets the listener for damaged records and failed writes of the store, and for new {@link #unsentTexts}. The
+     * document remains usable. These failures are also logged.
+     *
+     * @param listener also receives the failures that were reported before it was set
+     */
+    public final void onStoreFailure(Consumer<? super ServiceException> listener) {
+        this.<@Nullable Void>inspect(() -> {
+            storeListener = listener;
+            List<Failure> due = List.copyOf(storeFailures);
+            storeFailures.clear();
+            due.forEach(failure -> listener.accept(new ServiceException(failure)));
+            return null;
+        });
+    }
+
+    /** Logs a failure of the store, and reports it now or when there is a listener. */
+    final void reportStoreFailure(Failure failure) {
+        System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, failure.message());
+        if (storeListener == null) {
+            storeFailures.add(failure);
+        } else {
+            storeListener.accept(new ServiceException(failure));
+        }
+    }
+
+    /** Returns the document in its store on this device, or null if it has none. */
+    @Nullable
+    StoredText store() {
+        return null;
+    }
+
+    private static Outcome<Boolean> completing(Answer<@Nullable Void> answer) {
+        return Outcome.then(answer, done -> answer.succeeded(null));
+    }
+
+    private StoredText requireStore() {
+        StoredText store = store();
+        if (store == null) {
+            throw new IllegalStateException(name() + " was opened without a store");
+        }
+        return store;
+    }
+
+    @Override
+    final @Nullable Failure loss() {
+        StoredText store = store();
+        return store == null ? null : store.loss();
     }
 
     /** Connects and stays connected. A document is connected when it is opened. */

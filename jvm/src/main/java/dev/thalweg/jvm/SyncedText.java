@@ -1,7 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.container.ConnectionState;
-import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.driver.Tokens;
 import dev.thalweg.ephemeral.EphemeralChange;
@@ -16,14 +16,14 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.Reading;
-import dev.thalweg.sync.LocalReplica;
+import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncDocument;
-import dev.thalweg.sync.SyncJournal;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.SyncSession;
+import dev.thalweg.sync.internal.StoredText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,27 +31,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A local-first text: stored in a journal first, and exchanged with a service whenever it is connected. */
+/** A local-first text: stored on the device if it has a store, and exchanged with a service whenever it is connected. */
 final class SyncedText extends SharedDocument<RichText> {
-    private static final System.Logger LOG = System.getLogger(SyncedText.class.getName());
-
     private final TextUndoManager undo;
-    private final LocalReplica replica;
+    private final @Nullable StoredText stored;
     private final SyncSession<RichChange> session;
     private final EphemeralStore ephemeral;
     private final Map<String, List<Value<?>>> values = new HashMap<>();
     private final Tickets tokens;
     private @Nullable Outcome<SharedDocument<RichText>> opening;
-    private boolean opensOffline;
-
-    /**
-     * Names the service and the text there.
-     *
-     * @param endpoint the service and the tenant
-     * @param name     the text's name
-     * @param tokens   for it
-     */
-    record Source(ServiceEndpoint endpoint, String name, TokenProvider tokens) {}
 
     /** Remembers the latest token, which names the user. */
     private static final class Tickets implements TokenProvider {
@@ -75,44 +63,35 @@ final class SyncedText extends SharedDocument<RichText> {
         }
     }
 
-    /**
-     * @param document what the journal has
-     * @param stored   how many of its events the journal has
-     */
-    SyncedText(JvmPlatform platform, Source source, TextDocument document, int stored, SyncJournal journal,
+    /** @param stored null for a text in memory */
+    SyncedText(JvmPlatform platform, DocumentUrl url, TokenProvider provider, @Nullable StoredText stored,
             Runnable onEnd) {
-        this(platform, source, new RichText(new TextHistory(document)), stored, journal, onEnd);
-    }
-
-    private SyncedText(JvmPlatform platform, Source source, RichText text, int stored, SyncJournal journal,
-            Runnable onEnd) {
-        super(platform, source.name(), text, onEnd);
+        super(platform, url.documentId(), new RichText(new TextHistory(stored != null ? stored.document()
+                : new TextDocument(StoredText.replicaName(platform.platform().ids())))), onEnd);
+        RichText text = value();
+        this.stored = stored;
         text.checkEdits(platform.strict().timers()::requireThread);
         undo = new TextUndoManager(text);
-        tokens = new Tickets(source.tokens());
+        tokens = new Tickets(provider);
         ephemeral = new EphemeralStore(text.agent());
-        session = new SyncSession<>(platform.platform(), source.endpoint().ordererUrl(), tokens,
-                new TokenProvider.Request(source.endpoint().tenant(), source.name(), false), SyncDocument.of(text),
+        session = new SyncSession<>(platform.platform(), url.endpoint().ordererUrl(), tokens,
+                new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), SyncDocument.of(text),
                 ephemeral, SyncLimits.DEFAULT, new Changes());
-        replica = new LocalReplica(text, stored, journal::append, platform.platform().timers(), new Storage(journal));
-        session.pushUpTo(replica::stored);
-    }
-
-    /** Starts to synchronize. */
-    void start() {
-        replica.changed();
-        session.start();
     }
 
     /**
-     * Starts to synchronize and reports when the text has been fetched.
-     *
-     * @param offline whether a text is opened, too, when the service cannot be reached for now
+     * Starts to synchronize and reports when the text can be used. Without a connection, that is possible only with a
+     * store, because edits would be lost otherwise.
      */
-    void start(boolean offline, Outcome<SharedDocument<RichText>> outcome) {
+    void start(Outcome<SharedDocument<RichText>> outcome) {
         opening = outcome;
-        opensOffline = offline;
-        start();
+        if (stored != null) {
+            stored.attach(value(), session, new Storage());
+        }
+        session.start();
+        if (stored != null && stored.isAvailable()) {
+            opened(null);
+        }
     }
 
     private void opened(@Nullable Failure failure) {
@@ -125,23 +104,31 @@ final class SyncedText extends SharedDocument<RichText> {
         }
     }
 
-    /** Sends what is stored. */
-    private final class Storage implements LocalReplica.Listener {
-        private final SyncJournal journal;
+    /* The text ends when the store has finished, so that it can be opened again at once. */
+    private void fail(Failure failure) {
+        session.dispose(failure);
+        whenStored(() -> {
+            keepReadable(failure);
+            opened(failure);
+            end(failure);
+        });
+    }
 
-        Storage(SyncJournal journal) {
-            this.journal = journal;
+    /** Receives what happens in the store. */
+    private final class Storage implements StoredText.Listener {
+        @Override
+        public void changed(RichChange change) {
+            SyncedText.this.changed();
         }
 
         @Override
-        public void stored(StreamExtent extent) {
-            journal.compact();
-            session.send();
+        public void storeFailed(Failure failure) {
+            reportStoreFailure(failure);
         }
 
         @Override
-        public void failed(Failure failure) {
-            LOG.log(System.Logger.Level.WARNING, "{0} cannot be stored, retrying: {1}", name(), failure.message());
+        public void ended(Failure failure) {
+            fail(failure);
         }
     }
 
@@ -149,7 +136,9 @@ final class SyncedText extends SharedDocument<RichText> {
     private final class Changes implements SyncSession.Listener<RichChange> {
         @Override
         public void changed(RichChange changes) {
-            replica.changed();
+            if (stored != null) {
+                stored.changed();
+            }
             SyncedText.this.changed();
         }
 
@@ -162,15 +151,20 @@ final class SyncedText extends SharedDocument<RichText> {
 
         @Override
         public void synced() {
+            if (stored != null) {
+                stored.exchanged();
+            }
             opened(null);
         }
 
         @Override
         public void failed(Failure failure) {
             if (!failure.retryable()) {
-                opened(failure);
-                end(failure);
-            } else if (opensOffline) {
+                if (stored != null) {
+                    stored.failed(failure);
+                }
+                fail(failure);
+            } else if (stored != null) {
                 opened(null);
             }
         }
@@ -184,20 +178,42 @@ final class SyncedText extends SharedDocument<RichText> {
         } finally {
             undo.stopCapturing();
             if (value().graph().size() > before) {
-                replica.changed();
-                changed();
+                edited();
             }
         }
     }
 
+    private void edited() {
+        if (stored != null) {
+            stored.changed();
+        }
+        session.send();
+        changed();
+    }
+
     @Override
     void whenSynced(Answer<@Nullable Void> answer) {
-        replica.whenStored(() -> session.whenSynced(Outcome.then(answer, report -> answer.succeeded(null))));
+        Outcome<SyncClient.SyncReport> outcome = Outcome.then(answer, report -> answer.succeeded(null));
+        if (stored == null) {
+            session.whenSynced(outcome);
+        } else {
+            stored.whenSynced(session, outcome);
+        }
     }
 
     @Override
     void whenStored(Runnable done) {
-        replica.whenStored(done);
+        if (stored == null) {
+            done.run();
+        } else {
+            stored.whenStored(DeviceStore.always(done));
+        }
+    }
+
+    @Override
+    @Nullable
+    StoredText store() {
+        return stored;
     }
 
     @Override
@@ -221,7 +237,7 @@ final class SyncedText extends SharedDocument<RichText> {
 
     @Override
     boolean hasPendingEdits() {
-        return session.acknowledgedEvents(value().agent()) < value().versionVector().getOrDefault(value().agent(), 0);
+        return stored == null ? session.acknowledgedEvents() < value().graph().size() : stored.isDirty();
     }
 
     @Override
@@ -231,8 +247,7 @@ final class SyncedText extends SharedDocument<RichText> {
         if (value().graph().size() == before) {
             return false;
         }
-        replica.changed();
-        changed();
+        edited();
         return true;
     }
 
@@ -246,6 +261,9 @@ final class SyncedText extends SharedDocument<RichText> {
     @Override
     void release() {
         session.dispose(Failure.permanent(0, name() + " was closed"));
+        if (stored != null) {
+            stored.close(() -> {});
+        }
     }
 
     /** Under the client's own key in a namespace: {@code {"name": …, "value": …}}. */

@@ -1,28 +1,29 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
-import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.replication.Journal;
-import dev.thalweg.replication.MemoryJournal;
-import dev.thalweg.sync.StoredTexts;
+import dev.thalweg.replication.internal.DeviceStore;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
-/** Texts that are stored in one folder or journal, which only this client uses. */
+/** A store in one folder or journal, which only this client uses. */
 final class TextFolder implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(TextFolder.class.getName());
+    private final QueuedJournal journal;
+    private final DeviceStore store;
+    private final Queue<String> damage;
 
-    private final StoredTexts texts;
-    private final @Nullable QueuedJournal file;
-
-    private TextFolder(JvmPlatform platform, Journal journal, @Nullable QueuedJournal file) {
-        texts = new StoredTexts(journal, platform.platform().ids(), (replica, answer) -> answer.accept(true),
-                damage -> LOG.log(System.Logger.Level.WARNING,
-                        "Part of a text cannot be read and is fetched from the service: {0}", damage));
-        this.file = file;
+    private TextFolder(JvmPlatform platform, BlockingJournal blocking, String place, Queue<String> damage) {
+        journal = new QueuedJournal(blocking, platform.executor());
+        store = new DeviceStore(journal, place, platform.platform().ids(), new ArrayList<>());
+        this.damage = damage;
     }
 
     /**
@@ -31,30 +32,52 @@ final class TextFolder implements AutoCloseable {
      * @throws IOException if it cannot be read, or another client uses it
      */
     static TextFolder open(JvmPlatform platform, Path folder) throws IOException {
-        return of(platform, FileJournal.open(folder, (file, from, length, reason) -> LOG.log(
-                System.Logger.Level.WARNING, "{0} is damaged at byte {1}: {2}", file, String.valueOf(from), reason)));
+        Queue<String> damage = new ConcurrentLinkedQueue<>();
+        return new TextFolder(platform, new ReopeningJournal(folder,
+                (file, from, length, reason) -> damage.add(file + " is damaged at byte " + from + ": " + reason)),
+                folder.toString(), damage);
     }
 
-    /** Returns the texts of a journal, which is closed with this object. */
+    /** Returns the store in a journal, which is closed with this object. */
     static TextFolder of(JvmPlatform platform, BlockingJournal journal) {
-        QueuedJournal queued = new QueuedJournal(journal, platform.executor());
-        return new TextFolder(platform, queued, queued);
+        return new TextFolder(platform, journal, "the journal", new ConcurrentLinkedQueue<>());
     }
 
-    /** Returns a folder in memory. */
-    static TextFolder inMemory(JvmPlatform platform) {
-        return new TextFolder(platform, new MemoryJournal(), null);
+    DeviceStore store() {
+        return store;
     }
 
-    /** Reads a text, or creates an empty one. */
-    void read(String name, Outcome<StoredTexts.Stored> outcome) {
-        texts.read(name, outcome);
+    /** Reports the damaged parts of the file that have not been reported yet. Whose they were is not known. */
+    void reportDamage(Consumer<Failure> listener) {
+        for (String message = damage.poll(); message != null; message = damage.poll()) {
+            listener.accept(Failure.temporary(0, message));
+        }
+    }
+
+    /**
+     * Deletes all documents.
+     *
+     * @param outcome receives whether the journal is empty now
+     */
+    void clear(boolean force, Outcome<Boolean> outcome) {
+        if (force) {
+            store.clear(outcome);
+        } else {
+            store.requireSent(Outcome.then(outcome, sent -> store.clear(outcome)));
+        }
+    }
+
+    /** Deletes the files of a closed journal, with the copies of its damaged parts. */
+    static void deleteFiles(Path folder) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "{journal.*,aside.*,lock}")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
     }
 
     @Override
     public void close() {
-        if (file != null) {
-            file.close();
-        }
+        journal.close();
     }
 }

@@ -252,10 +252,11 @@ public final class ThalwegClient implements AutoCloseable {
      *
      * @param name   of the text, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
      * @param folder for any number of texts; created if it does not exist. One client at a time can use it
-     * @return fails with a {@link ServiceException} if the folder cannot be used
+     * @return fails with a {@link ServiceException} if the folder cannot be used, and with the code 412 if the stored
+     *         text belongs to another service
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, Path folder) {
-        return documents.openText(name, folder);
+        return documents.openText(name, folder, false);
     }
 
     /**
@@ -265,7 +266,47 @@ public final class ThalwegClient implements AutoCloseable {
      * @param journal for any number of texts; used by this client only, and closed with it
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, BlockingJournal journal) {
-        return documents.openText(name, journal);
+        return documents.openText(name, journal, false);
+    }
+
+    /**
+     * Like {@link #openText(String, Path)}, but sends the stored text to this service even if it belongs to another
+     * one. From then on it belongs to this service.
+     */
+    public CompletableFuture<SharedDocument<RichText>> adoptText(String name, Path folder) {
+        return documents.openText(name, folder, true);
+    }
+
+    /** Like {@link #adoptText(String, Path)}, for a text that is stored in a journal. */
+    public CompletableFuture<SharedDocument<RichText>> adoptText(String name, BlockingJournal journal) {
+        return documents.openText(name, journal, true);
+    }
+
+    /**
+     * Deletes all documents that are stored in a folder, for example at logout, and closes those that are open.
+     *
+     * @return fails with a {@link ServiceException} with the code 409 if there are unsent edits; nothing is deleted then
+     */
+    public CompletableFuture<@Nullable Void> clearStore(Path folder) {
+        return documents.clearStore(folder, false);
+    }
+
+    /**
+     * Like {@link #clearStore(Path)}.
+     *
+     * @param force whether unsent edits are deleted, too
+     */
+    public CompletableFuture<@Nullable Void> clearStore(Path folder, boolean force) {
+        return documents.clearStore(folder, force);
+    }
+
+    /**
+     * Like {@link #clearStore(Path, boolean)}, for the documents in a journal.
+     *
+     * @param journal used by this client only, and closed with it
+     */
+    public CompletableFuture<@Nullable Void> clearStore(BlockingJournal journal, boolean force) {
+        return documents.clearStore(journal, force);
     }
 
     /**

@@ -81,6 +81,15 @@ public final class JsDocumentFunctions {
         }, text -> text.end());
     }
 
+    /** Deletes all documents of a store: see {@link TextStore#clear}. */
+    @JSExport
+    public static JSPromise<Object> clearStore(JSObject store, JSObject options, JSObject files) {
+        Errors.install();
+        return JsPromises.<Boolean>start(Js.undefined(),
+                outcome -> TextStore.clear(Js.text(store, "store"), TextStore.isSet(options, "force"), files, outcome),
+                done -> Js.undefined());
+    }
+
     @JSExport
     public static int createDoc(JSObject peer) {
         Errors.install();

@@ -5,6 +5,8 @@ import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.EventDocument;
+import dev.thalweg.eventgraph.RichChange;
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -12,20 +14,20 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
-import dev.thalweg.replication.StreamExtent;
-import dev.thalweg.sync.LocalReplica;
-import dev.thalweg.sync.StoredTexts;
+import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncDocument;
-import dev.thalweg.sync.SyncJournal;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.SyncSession;
+import dev.thalweg.sync.internal.StoredText;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -47,7 +49,10 @@ public final class JsSession {
     private final SyncSession<?> session;
     private boolean sending;
     private @Nullable TextStore store;
-    private @Nullable LocalReplica replica;
+    private boolean released;
+    /* Failures of the store that wait until the application has the session and can listen. */
+    private final List<Failure> storeFailures = new ArrayList<>();
+    private @Nullable Failure closedBy;
     private @Nullable Outcome<Boolean> opening;
     private int failures;
 
@@ -67,8 +72,8 @@ public final class JsSession {
                 SyncDocument.of(document), presence, SyncLimits.DEFAULT, new SyncSession.Listener<C>() {
                     @Override
                     public void changed(C changes) {
-                        if (replica != null) {
-                            replica.changed();
+                        if (store != null) {
+                            store.text.changed();
                         }
                         dispatch(Plain.event("changed").put("changes", toJson.apply(changes)).build());
                     }
@@ -80,16 +85,19 @@ public final class JsSession {
 
                     @Override
                     public void synced() {
+                        if (store != null) {
+                            store.text.exchanged();
+                        }
                         opened(null);
                     }
 
                     @Override
                     public void failed(Failure failure) {
-                        dispatch(Plain.event("failed").put("message", failure.message()).put("status", failure.code())
-                                .put("retryable", failure.retryable()).build());
-                        if (!failure.retryable()) {
-                            opened(failure);
-                        } else if (replica != null && ++failures > 1) {
+                        if (store != null) {
+                            store.text.failed(failure);
+                        }
+                        report(failure);
+                        if (store != null && ++failures > 1) {
                             // The first attempt also fails if the token must be renewed, or is invalid.
                             opened(null);
                         }
@@ -120,34 +128,65 @@ public final class JsSession {
         return made;
     }
 
-    /** Stores all edits, each before it is sent. Called before the session is started. */
-    void storeIn(TextStore texts) {
-        SyncJournal journal = texts.text().journal();
-        LocalReplica local = new LocalReplica(document, texts.text().events(), journal::append, platform.timers(),
-                new LocalReplica.Listener() {
-                    @Override
-                    public void stored(StreamExtent extent) {
-                        journal.compact();
-                        session.send();
-                    }
-
-                    @Override
-                    public void failed(Failure failure) {
-                        dispatch(Plain.event("failed").put("message", failure.message()).put("status", failure.code())
-                                .put("retryable", true).build());
-                    }
-                });
+    /** Stores all edits. Called before the session is started. */
+    void storeIn(TextStore texts, RichText text) {
         store = texts;
-        replica = local;
-        session.pushUpTo(local::stored);
-        local.changed();
+        if (texts.damage != null) {
+            reportStore(texts.damage);
+        }
+        texts.text.attach(text, session, new StoredText.Listener() {
+            @Override
+            public void changed(RichChange change) {
+                dispatch(Plain.event("changed").put("changes", change.toJson()).build());
+            }
+
+            @Override
+            public void storeFailed(Failure failure) {
+                reportStore(failure);
+            }
+
+            @Override
+            public void ended(Failure failure) {
+                boolean open = session.state() != SyncSession.State.CLOSED;
+                end(failure);
+                if (open) {
+                    report(failure);
+                }
+            }
+        });
     }
+
+    private void report(Failure failure) {
+        if (!failure.retryable()) {
+            closedBy = failure;
+            opened(failure);
+        }
+        dispatch(Plain.event("failed").put("message", failure.message()).put("status", failure.code())
+                .put("retryable", failure.retryable()).build());
+    }
+
+    private void reportStore(Failure failure) {
+        warn(failure.message());
+        storeFailures.add(failure);
+        reportStoreSoon();
+    }
+
+    private void reportStoreSoon() {
+        platform.timers().schedule(0, () -> {
+            while (opening == null && !storeFailures.isEmpty()) {
+                report(storeFailures.remove(0));
+            }
+        });
+    }
+
+    @JSBody(params = "message", script = "console.warn(message);")
+    private static native void warn(String message);
 
     /**
      * Starts the session and reports when the document has been fetched. If the document is stored, this succeeds also
      * when the service cannot be reached for now.
      */
-    void start(Outcome<Boolean> outcome) {
+    void start(@Nullable Outcome<Boolean> outcome) {
         opening = outcome;
         session.start();
     }
@@ -159,23 +198,21 @@ public final class JsSession {
             outcome.failed(failure);
         } else if (outcome != null) {
             outcome.succeeded(true);
+            reportStoreSoon();
         }
     }
 
     /* Ends the use of the store when all edits are in it. Later ones are not stored. */
     private void release() {
-        LocalReplica local = replica;
-        TextStore texts = store;
-        replica = null;
-        store = null;
-        if (local != null && texts != null) {
-            local.whenStored(texts::close);
+        if (store != null && !released) {
+            released = true;
+            store.text.close(store.release);
         }
     }
 
     /** Checks the arguments of a session that will be created later. */
     static void requireValid(String document, JSObject options) {
-        StoredTexts.requireName(document);
+        JournalLimits.name(document);
         var unusedTokens = new JsTokens(Js.member(options, "tokenProvider"));
         var unusedSockets = BrowserSockets.required(Js.member(options, "webSocket"));
     }
@@ -191,14 +228,16 @@ public final class JsSession {
      * Sends local edits at the end of the current turn of the event loop, so that those of one turn form one request.
      */
     void edited() {
+        if (store != null) {
+            store.edited.run();
+        }
         if (!sending) {
             sending = true;
             platform.timers().schedule(0, () -> {
                 sending = false;
-                if (replica == null) {
-                    session.send();
-                } else {
-                    replica.changed();
+                session.send();
+                if (store != null) {
+                    store.text.changed();
                 }
             });
         }
@@ -222,7 +261,8 @@ public final class JsSession {
 
     private void requireOpen() {
         if (session.state() == SyncSession.State.CLOSED) {
-            throw new IllegalStateException("the session is closed");
+            throw new IllegalStateException(
+                    "the session is closed" + (closedBy == null ? "" : ": " + closedBy.message()));
         }
     }
 
@@ -231,7 +271,7 @@ public final class JsSession {
     public JSPromise<Object> synced(JSObject options) {
         return JsPromises.<SyncClient.SyncReport>start(options, pending.untilClosed(outcome -> {
             requireOpen();
-            whenStored(() -> session.whenSynced(outcome));
+            whenSynced(outcome);
         }), report -> Js.undefined());
     }
 
@@ -240,12 +280,48 @@ public final class JsSession {
         return synced(Js.undefined());
     }
 
-    private void whenStored(Runnable task) {
-        if (replica == null) {
-            task.run();
+    private void whenSynced(Outcome<SyncClient.SyncReport> outcome) {
+        if (store == null) {
+            session.whenSynced(outcome);
         } else {
-            replica.whenStored(task);
+            store.text.whenSynced(session, outcome);
         }
+    }
+
+    private StoredText storedText() {
+        if (store == null) {
+            throw new IllegalStateException("the document was opened without a store");
+        }
+        return store.text;
+    }
+
+    /** Returns a promise that resolves once the store on this device has all edits. */
+    @JSExport
+    public JSPromise<Object> stored(JSObject options) {
+        return JsPromises.<Boolean>start(options, outcome -> storedText().whenStored(outcome), done -> Js.undefined());
+    }
+
+    /** Returns whether there are edits that the server has not acknowledged. */
+    @JSExport
+    @JSProperty
+    public boolean isDirty() {
+        return store == null ? session.acknowledgedEvents() < document.graph().size() : store.text.isDirty();
+    }
+
+    /** Returns the texts that the store keeps because they can never be sent as edits. */
+    @JSExport
+    @JSProperty
+    public JSObject getUnsentTexts() {
+        return Js.out(store == null ? List.of() : store.text.unsentTexts());
+    }
+
+    /** Deletes the texts of {@link #getUnsentTexts}. */
+    @JSExport
+    public JSPromise<Object> discardUnsentTexts() {
+        return JsPromises.<Boolean>start(Js.undefined(), outcome -> {
+            requireOpen();
+            storedText().discardUnsentTexts(outcome);
+        }, done -> Js.undefined());
     }
 
     /** Closes the connection until {@link #connect} is called. */
@@ -284,8 +360,13 @@ public final class JsSession {
         Runnable finish = () -> {
             if (!over[0]) {
                 over[0] = true;
+                Failure loss = store == null || released ? null : store.text.loss();
                 end();
-                outcome.succeeded(true);
+                if (loss == null) {
+                    outcome.succeeded(true);
+                } else {
+                    outcome.failed(loss);
+                }
             }
         };
         Subscription timeout = platform.timers().schedule(CLOSE_MILLIS, finish);
@@ -293,23 +374,13 @@ public final class JsSession {
             timeout.cancel();
             finish.run();
         };
-        whenStored(() -> {
-            if (session.state() == SyncSession.State.OFFLINE || session.state() == SyncSession.State.CLOSED) {
-                done.run();
-                return;
-            }
-            session.whenSynced(new Outcome<>() {
-                @Override
-                public void succeeded(SyncClient.SyncReport report) {
-                    done.run();
-                }
-
-                @Override
-                public void failed(Failure failure) {
-                    done.run();
-                }
-            });
-        });
+        if (session.state() == SyncSession.State.CONNECTING || session.state() == SyncSession.State.ONLINE) {
+            whenSynced(DeviceStore.always(done));
+        } else if (store == null) {
+            done.run();
+        } else {
+            store.text.whenStored(DeviceStore.always(done));
+        }
     }
 
     /**
@@ -325,7 +396,10 @@ public final class JsSession {
 
     /** Closes the session immediately. */
     void end() {
-        Failure closed = Failure.permanent(0, "the session of document " + name + " was closed");
+        end(Failure.permanent(0, "the session of document " + name + " was closed"));
+    }
+
+    private void end(Failure closed) {
         pending.fail(closed);
         session.dispose(closed);
         release();

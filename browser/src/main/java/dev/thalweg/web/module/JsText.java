@@ -21,11 +21,11 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.sync.internal.StoredText;
 import dev.thalweg.web.platform.BrowserIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
@@ -76,24 +76,24 @@ public final class JsText {
         Errors.install();
         DocumentUrl url = DocumentUrl.of(Js.text(nameOrUrl, "name"), ServiceOptions.endpoint(options));
         String store = Js.optionalText(Js.member(options, "store"), "store");
-        BrowserIds ids = new BrowserIds();
         if (store == null) {
-            new JsText(new TextDocument(ids.uuid())).open(url, options, session -> {}, outcome);
+            new JsText(new TextDocument(StoredText.replicaName(new BrowserIds()))).open(url, options, null, outcome);
             return;
         }
         JsSession.requireValid(url.documentId(), options);
-        TextStore.read(openFile, store, url.documentId(), ids, Outcome.then(outcome,
-                stored -> new JsText(stored.text().document()).open(url, options,
-                        session -> session.storeIn(stored), outcome)));
+        TextStore.read(openFile, store, url, TextStore.isSet(options, "adopt"), Outcome.then(outcome,
+                stored -> new JsText(stored.text.document()).open(url, options, stored, outcome)));
     }
 
     /* A text that is stored can be used before it was fetched, and while the service is unavailable. */
-    private void open(DocumentUrl url, JSObject options, Consumer<JsSession> store, Outcome<JsText> outcome) {
+    private void open(DocumentUrl url, JSObject options, @Nullable TextStore store, Outcome<JsText> outcome) {
         JsSession created = new JsSession(text(), new EphemeralStore(document.agent()), RichChange::toJson,
                 url.endpoint().ordererUrl(),
                 new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), options);
         session = created;
-        store.accept(created);
+        if (store != null) {
+            created.storeIn(store, text());
+        }
         AbortOption abort = new AbortOption(options, reason -> created.end());
         Outcome<Boolean> opened = new Outcome<>() {
             @Override
@@ -109,8 +109,8 @@ public final class JsText {
                 outcome.failed(failure);
             }
         };
-        if (events() > 0) {
-            created.start(Outcome.ignored());
+        if (store != null && store.text.isAvailable()) {
+            created.start(null);
             opened.succeeded(true);
         } else if (!abort.isAborted()) {
             created.start(opened);

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   kind, version, length of the stream's name, name in UTF-8
  *   for each record, or for the snapshot: length, bytes
  *
- * Entries that a crash left incomplete are ignored, and so are damaged ones. The next write then replaces the file, as
- * truncating and deleting always do.
+ * Entries that a crash left incomplete are ignored, and so are damaged ones and a damaged header. The next write then
+ * replaces the file, as truncating and deleting always do.
  */
 public final class LogJournal implements Journal {
     private static final byte[] HEADER = Utf8.encode("thalweg journal 1\n");
@@ -53,14 +53,17 @@ public final class LogJournal implements Journal {
      * Opens a journal.
      *
      * @param content of the file; empty if it does not exist
-     * @throws ProtocolException if the file is something else
+     * @throws ProtocolException if the file is a journal of another version
      */
     public LogJournal(LogFile file, byte[] content) throws ProtocolException {
         this.file = file;
         replaces = content.length == 0;
         if (!replaces) {
-            if (content.length < HEADER.length
-                    || !Arrays.equals(HEADER, Arrays.copyOfRange(content, 0, HEADER.length))) {
+            byte[] header = Arrays.copyOf(content, HEADER.length);
+            whole = Arrays.equals(HEADER, header);
+            byte version = header[HEADER.length - 2];
+            header[HEADER.length - 2] = '1';
+            if (version > '1' && version <= '9' && Arrays.equals(HEADER, header)) {
                 throw new ProtocolException("the file is not a journal of this version");
             }
             recover(content);
@@ -228,9 +231,8 @@ public final class LogJournal implements Journal {
             parts.add(entry(START, name, extent.truncated(), List.of()));
             for (int version = extent.truncated(); version < extent.version(); version += PAGE) {
                 memory.read(name, version, PAGE, Outcome.then(Outcome.ignored(), entries -> {
-                    List<byte[]> records = new ArrayList<>();
-                    entries.forEach(entry -> records.add(bytes(entry)));
-                    parts.add(entry(APPEND, name, 0, records));
+                    // An entry for each record, so that damage costs only one.
+                    entries.forEach(entry -> parts.add(entry(APPEND, name, 0, List.of(bytes(entry)))));
                 }));
             }
         }));

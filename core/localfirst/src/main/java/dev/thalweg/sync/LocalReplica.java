@@ -11,6 +11,9 @@ import java.util.ArrayDeque;
  * Persists the events of a document before they are sent to others. Pass {@link #stored} to
  * {@link SyncSession#pushUpTo}; for other ways of sending, use {@link #whenStored}.
  *
+ * <p>This lets a replica keep its agent after a restart, but only if the stored data is never copied or restored. A new
+ * agent after each start is always safe.
+ *
  * <p>Not thread-safe.
  */
 /*

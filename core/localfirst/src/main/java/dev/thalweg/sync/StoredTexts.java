@@ -9,12 +9,14 @@ import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.sync.internal.StoredText;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads texts that are stored in a journal, in a stream {@code text/<name>/<replica>} for each replica. A replica
- * continues under its name after a restart, because all events that others may have are in its stream.
+ * Reads texts that are stored in a journal, in a stream {@code text/<name>/<replica>} for each client that
+ * uses a text at the same time. Each call of {@link #read} gives the document a new agent, so that event ids are not
+ * used again after the journal was copied or restored. The streams record neither a tenant nor a service.
  */
 public final class StoredTexts {
     private static final int ID_LENGTH = 8;
@@ -105,11 +107,10 @@ public final class StoredTexts {
         String stream = streams.get(index);
         replicas.claim(stream, held -> {
             if (held) {
-                open(stream, prefix, Outcome.then(outcome, opened -> {
+                open(stream, Outcome.then(outcome, opened -> {
                     if (opened.damage().isEmpty()) {
                         merge(opened, stream, streams, outcome);
                     } else {
-                        // Events that others have may be missing, and the replica would give their ids to new ones.
                         damage.accept(opened.damage().get(0));
                         create(prefix, streams, outcome);
                     }
@@ -123,7 +124,7 @@ public final class StoredTexts {
     private void create(String prefix, List<String> streams, Outcome<Stored> outcome) {
         String stream = prefix + number(streams.size()) + ids.uuid().substring(0, ID_LENGTH);
         replicas.claim(stream,
-                held -> open(stream, prefix, Outcome.then(outcome, opened -> merge(opened, stream, streams, outcome))));
+                held -> open(stream, Outcome.then(outcome, opened -> merge(opened, stream, streams, outcome))));
     }
 
     /* Streams are listed in the order of their names. */
@@ -132,8 +133,8 @@ public final class StoredTexts {
         return "0".repeat(Math.max(0, 4 - digits.length())) + digits + "-";
     }
 
-    private void open(String stream, String prefix, Outcome<SyncJournal> outcome) {
-        SyncJournal.open(journal, stream, stream.substring(prefix.length()), SyncLimits.DEFAULT, TEXTS, outcome);
+    private void open(String stream, Outcome<SyncJournal> outcome) {
+        SyncJournal.open(journal, stream, StoredText.replicaName(ids), SyncLimits.DEFAULT, TEXTS, outcome);
     }
 
     /* Merges what the other replicas have, which nobody may have sent. */

@@ -22,7 +22,7 @@ class StoredTextsTest {
             @Override
             public String uuid() {
                 ids++;
-                return "replica" + ids + "-0000";
+                return "replica" + ids + "-0000-0000-0000-000000000000";
             }
 
             @Override
@@ -42,12 +42,12 @@ class StoredTextsTest {
     }
 
     @Test
-    void aReplicaContinuesUnderItsName() {
+    void eachOpeningHasANewAgent() {
         StoredTexts.Stored first = read();
-        assertThat(first.document().agent()).isEqualTo("0000-replica1");
         write(first, "one ");
         StoredTexts.Stored second = read();
-        assertThat(second.document().agent()).isEqualTo("0000-replica1");
+        assertThat(second.document().agent()).isNotEqualTo(first.document().agent());
+        assertThat(second.document().versionVector()).containsOnlyKeys(first.document().agent());
         assertThat(second.document().text()).isEqualTo("one ");
         assertThat(second.events()).isEqualTo(4);
     }
@@ -57,14 +57,12 @@ class StoredTextsTest {
         write(read(), "one ");
         inUse.add("text/minutes/0000-replica1");
         StoredTexts.Stored second = read();
-        assertThat(second.document().agent()).isEqualTo("0001-replica2");
         assertThat(second.document().text()).isEqualTo("one ");
         assertThat(second.events()).isZero();
         write(second, "two ");
         inUse.clear();
-        inUse.add("text/minutes/0001-replica2");
+        inUse.add("text/minutes/0001-replica3");
         StoredTexts.Stored third = read();
-        assertThat(third.document().agent()).isEqualTo("0000-replica1");
         assertThat(third.document().text()).isEqualTo("one two ");
         assertThat(third.events()).isEqualTo(4);
     }
@@ -75,10 +73,9 @@ class StoredTextsTest {
         journal.append("text/minutes/0000-replica1", Journal.ANY, List.of(new byte[] {1, 2, 3}), Outcome.ignored());
         StoredTexts.Stored replaced = read();
         assertThat(damage).singleElement().asString().contains("text/minutes/0000-replica1, record 2");
-        assertThat(replaced.document().agent()).isEqualTo("0001-replica2");
         assertThat(replaced.document().text()).isEqualTo("one ");
         write(replaced, "two ");
-        assertThat(read().document().agent()).isEqualTo("0001-replica2");
+        assertThat(read().document().text()).isEqualTo("one two ");
         assertThat(damage).hasSize(1);
     }
 }

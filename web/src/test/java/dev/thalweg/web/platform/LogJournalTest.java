@@ -173,8 +173,36 @@ class LogJournalTest {
     }
 
     @Test
-    void otherFilesAreRejected() {
-        assertThatThrownBy(() -> new LogJournal(new Disk(), new byte[] {1, 2, 3})).isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("not a journal");
+    void aDamagedHeaderCostsNoRecord() {
+        Disk disk = new Disk();
+        append(disk.open(), "first");
+        byte[] intact = disk.content;
+        for (int place = 0; place < "thalweg journal 1\n".length(); place++) {
+            disk.content = intact.clone();
+            disk.content[place] ^= 0x55;
+            LogJournal reopened = disk.open();
+            assertThat(reopened.isWhole()).isFalse();
+            append(reopened, "second");
+            assertThat(read(disk.open())).containsExactly("first", "second");
+            assertThat(disk.open().isWhole()).isTrue();
+        }
+    }
+
+    @Test
+    void damageCostsOneRecordAfterTheFileWasReplaced() {
+        Disk disk = new Disk();
+        LogJournal journal = disk.open();
+        append(journal, "first");
+        append(journal, "second");
+        append(journal, "third");
+        journal.delete("other", Outcome.ignored());
+        disk.content[new String(disk.content, StandardCharsets.ISO_8859_1).indexOf("second")] ^= 1;
+        assertThat(read(disk.open())).containsExactly("first", "third");
+    }
+
+    @Test
+    void filesOfLaterVersionsAreRejected() {
+        assertThatThrownBy(() -> new LogJournal(new Disk(), "thalweg journal 2\n".getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(ProtocolException.class).hasMessageContaining("not a journal of this version");
     }
 }

@@ -1,0 +1,8 @@
+/**
+ * Texts in the store of a device, for the clients in Java and JavaScript. Start with
+ * {@link dev.thalweg.sync.internal.StoredText}. Not part of the API.
+ */
+@NullMarked
+package dev.thalweg.sync.internal;
+
+import org.jspecify.annotations.NullMarked;
