@@ -216,8 +216,11 @@ public final class RichText extends AbstractEventDocument<RichChange> {
             throw new IllegalArgumentException("cannot mark the empty range at " + from);
         }
         catchUp();
+        boolean typing = processed == typedEvents;
         add(new TextMark(history.cursor(from, expand.before ? Affinity.BEFORE : Affinity.AFTER),
                 history.cursor(to, expand.after ? Affinity.AFTER : Affinity.BEFORE), name, value));
+        // The mark covers all deleted units between two visible ones or none, so it needs no new corrections.
+        typedEvents = typing ? processed : -1;
         return settle(TextChange.NONE);
     }
 

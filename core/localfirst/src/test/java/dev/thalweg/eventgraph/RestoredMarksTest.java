@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -67,6 +68,32 @@ class RestoredMarksTest {
             bob.merge(new Editor(bold, Expand.NONE).deleteAndUndo(1, 3).text.encodeSince(Map.of()));
             bob.insert(position, "XY");
             assertThat(bob.contents()).isEqualTo(new Editor(bold, Expand.NONE).type(position));
+        }
+    }
+
+    /** A replica that was just loaded does not know where the user was typing, so it searches for corrections. */
+    @Test
+    void typingOnIsFormattedLikeAFirstKeystroke() throws ProtocolException {
+        Random random = new Random(1);
+        for (int round = 0; round < 100; round++) {
+            RichText text = new RichText(new TextHistory(new TextDocument("ann")));
+            text.insert(0, TEXT);
+            int caret = 0;
+            for (int step = 0; step < 30; step++) {
+                int from = random.nextInt(text.length());
+                int to = from + 1 + random.nextInt(Math.min(3, text.length() - from));
+                int action = random.nextInt(5);
+                if (action == 0 && to - from < text.length()) {
+                    text.delete(from, to - from);
+                    caret = from;
+                } else if (action <= 2) {
+                    text.mark(from, to, "color", JsonValue.of(step), Expand.values()[random.nextInt(4)]);
+                } else {
+                    RichText loaded = new RichText(new TextHistory(TextDocument.load("ann", text.encode())));
+                    assertThat(text.insert(caret, "x")).isEqualTo(loaded.insert(caret, "x"));
+                    caret++;
+                }
+            }
         }
     }
 
