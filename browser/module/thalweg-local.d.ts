@@ -14,7 +14,11 @@
  * A call that fails changes nothing.
  */
 
-/** A value that can be represented in JSON. */
+/**
+ * A value that can be represented in JSON. It is copied as by `JSON.stringify`: `NaN` and infinite numbers become null, and
+ * objects with a `toJSON` method become its result. Cycles, a `BigInt` and objects whose contents would be lost, such as a
+ * `Set` or `Map`, are rejected with the code `argument`.
+ */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 /** Formatting attributes of a text range by name, for example `{ "bold": true }`. */

@@ -93,7 +93,11 @@ final class Js {
                 return JsonValue.of(((JSBoolean) value).booleanValue());
             }
             case JSON -> {
-                return json(stringify(value), what);
+                JSObject text = stringify(value, new Object());
+                if (kind(text) != STRING) {
+                    throw new IllegalArgumentException(what + " must be a JSON value: " + reason(text));
+                }
+                return json(((JSString) text).stringValue(), what);
             }
             default -> throw unfit(value, what, "a JSON value");
         }
@@ -202,10 +206,7 @@ final class Js {
         throw unfit(value, what, "an array of strings");
     }
 
-    private static JsonValue json(@Nullable String text, String what) {
-        if (text == null) {
-            throw new IllegalArgumentException(what + " must be a JSON value");
-        }
+    private static JsonValue json(String text, String what) {
         try {
             return JsonValue.parse(text);
         } catch (ProtocolException e) {
@@ -230,9 +231,36 @@ final class Js {
     @JSBody(params = "value", script = "return typeof value === 'function';")
     private static native boolean callable(JSObject value);
 
-    /* JSON.stringify returns undefined if a toJSON method does. */
-    @JSBody(params = "value", script = "var text = JSON.stringify(value); return text === undefined ? null : text;")
-    private static native @Nullable String stringify(JSObject value);
+    /*
+     * Returns the JSON text, or an error if JSON.stringify would fail or lose the contents of an object. The replacer
+     * receives the results of toJSON methods. Objects of this module are recognized by the prototype of `javaObject`.
+     */
+    @JSBody(params = {"value", "javaObject"}, script = """
+            var own = Object.getPrototypeOf(javaObject);
+            try {
+              return JSON.stringify(value, function(key, member) {
+                var type = typeof member;
+                var name = type === 'bigint' ? 'a BigInt' : null;
+                var prototype = type === 'object' && member && !Array.isArray(member) && Object.getPrototypeOf(member);
+                if (prototype && Object.getPrototypeOf(prototype)) {
+                  var tag = Object.prototype.toString.call(member).slice(8, -1);
+                  if (own && own.isPrototypeOf(member)) {
+                    name = 'an object of this module (store the handle of a data structure instead)';
+                  } else if (tag === 'Object' ? !Object.keys(member).length : !/^(Number|String|Boolean)$/.test(tag)) {
+                    name = 'an instance of ' + (member.constructor && member.constructor.name || tag);
+                  }
+                }
+                if (name) throw new TypeError((key ? 'its member ' + JSON.stringify(key) : 'it') + ' is ' + name);
+                return member;
+              }) || new TypeError('its toJSON method returns none');
+            } catch (e) {
+              if (e instanceof TypeError || e instanceof RangeError) return e;
+              throw e;
+            }""")
+    private static native JSObject stringify(JSObject value, Object javaObject);
+
+    @JSBody(params = "error", script = "return error.message;")
+    private static native String reason(JSObject error);
 
     @JSBody(params = "text", script = "return JSON.parse(text);")
     private static native JSObject parse(String text);
