@@ -34,6 +34,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     private final Map<String, CreationPart> created = new HashMap<>();
     /** The pending deletions. */
     private final Set<PendingDeletion> deletions = new LinkedHashSet<>();
+    /** The histories by the path of their directory, and again by that of each directory above it. */
+    private final Map<String, Set<WriteHistory>> below = new HashMap<>();
 
     DirectoryTracker(UndoRedoStackManager manager, SharedDirectory root) {
         super(manager, root);
@@ -51,9 +53,9 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
                 if (directory != null) {
                     directory.forEach((key, value) -> locations.add(location(clear.path(), key)));
                 }
-                for (String location : locations()) {
-                    if (path(location).equals(clear.path())) {
-                        locations.add(location);
+                for (WriteHistory history : historiesWithin(clear.path())) {
+                    if (path(history.location).equals(clear.path())) {
+                        locations.add(history.location);
                     }
                 }
                 yield pendingClear(clear.path(), locations);
@@ -87,7 +89,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             case DirectoryOperation.Set set -> remote(location(set.path(), set.key()), set.value());
             case DirectoryOperation.Delete delete -> remote(location(delete.path(), delete.key()), null);
             case DirectoryOperation.Clear clear -> {
-                for (WriteHistory history : all()) {
+                for (WriteHistory history : historiesWithin(clear.path())) {
                     if (path(history.location).equals(clear.path())) {
                         remote(history, null);
                     }
@@ -102,7 +104,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             case DirectoryOperation.DeleteSubDirectory delete -> deleted(delete.path(), delete.name());
         }
         if (restored) {
-            for (WriteHistory history : all()) {
+            for (WriteHistory history : historiesWithin(operation.path())) {
                 if (path(history.location).equals(operation.path())) {
                     repair(history);
                 }
@@ -139,10 +141,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             resetHistories(path);
             return;
         }
-        for (WriteHistory history : all()) {
-            if (within(path(history.location), path)) {
-                remote(history, null);
-            }
+        for (WriteHistory history : historiesWithin(path)) {
+            remote(history, null);
         }
     }
 
@@ -153,13 +153,28 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
      */
     private Map<WriteHistory, Write> resetHistories(String path) {
         Map<WriteHistory, Write> tops = new HashMap<>();
-        for (WriteHistory history : all()) {
-            if (within(path(history.location), path)) {
-                tops.put(history, history.top);
-                history.top = new Write(null, null, null);
-            }
+        for (WriteHistory history : historiesWithin(path)) {
+            tops.put(history, history.top);
+            history.top = new Write(null, null, null);
         }
         return tops;
+    }
+
+    /** Returns the histories of the keys in a directory and its subdirectories. */
+    private Iterable<WriteHistory> historiesWithin(String path) {
+        return path.equals("/") ? all() : below.getOrDefault(path, Set.of());
+    }
+
+    @Override
+    void historyChanged(WriteHistory history, boolean added) {
+        for (String path = path(history.location); path.length() > 1; path = parent(path)) {
+            Set<WriteHistory> histories = below.computeIfAbsent(path, absent -> new LinkedHashSet<>());
+            if (added) {
+                histories.add(history);
+            } else if (histories.remove(history) && histories.isEmpty()) {
+                below.remove(path);
+            }
+        }
     }
 
     /** The creation of a subdirectory. */
@@ -373,6 +388,11 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
 
     private static String key(String location, String path) {
         return location.substring(location.indexOf(':') + 1 + path.length());
+    }
+
+    /* Returns an empty string for a subdirectory of the root. */
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
     private static String join(String path, String name) {

@@ -309,6 +309,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
     private WriteHistory createHistory(String location, @Nullable JsonValue seen) {
         WriteHistory history = new WriteHistory(location, seen);
         histories.put(location, history);
+        historyChanged(history, true);
         Write below = history.top;
         for (PendingWrites clear : clears) {
             if (clear.clears(location)) {
@@ -403,9 +404,15 @@ abstract class KeyedTracker<O> extends Tracker<O> {
 
     private void removeIfUnused(WriteHistory history) {
         if (history.pending == 0 && history.references == 0) {
-            histories.remove(history.location);
+            WriteHistory removed = histories.remove(history.location);
+            if (removed != null) {
+                historyChanged(removed, false);
+            }
         }
     }
+
+    /** Called when a history has been added or removed. */
+    void historyChanged(WriteHistory history, boolean added) {}
 
     /** Returns a read-only view of all histories. */
     final Iterable<WriteHistory> all() {

@@ -2,56 +2,61 @@ package dev.thalweg.dds.ormap;
 
 import dev.thalweg.crdt.Dot;
 import dev.thalweg.crdt.HidingMap;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** This client's pending operations, indexed by key. */
 final class PendingKeys {
-    private final Map<String, List<OrMapOperation>> operations = new HashMap<>();
+    private static final class OfKey {
+        final ArrayDeque<OrMapOperation> removals = new ArrayDeque<>(2);
+        int count;
+    }
+
+    private final Map<String, OfKey> keys = new HashMap<>();
 
     boolean has(String key) {
-        return operations.containsKey(key);
+        return keys.containsKey(key);
     }
 
     int size() {
         int size = 0;
-        for (List<OrMapOperation> ofKey : operations.values()) {
-            size += ofKey.size();
+        for (OfKey ofKey : keys.values()) {
+            size += ofKey.count;
         }
         return size;
     }
 
     void add(OrMapOperation operation) {
-        List<OrMapOperation> ofKey = operations.get(operation.key());
-        if (ofKey == null) {
-            ofKey = new ArrayList<>();
-            operations.put(operation.key(), ofKey);
+        OfKey ofKey = keys.computeIfAbsent(operation.key(), key -> new OfKey());
+        ofKey.count++;
+        if (operation instanceof OrMapOperation.Remove) {
+            ofKey.removals.addLast(operation);
         }
-        ofKey.add(operation);
     }
 
-    /* Two operations may be equal, so they are compared by identity. */
+    /** Removes the oldest or the newest operation. Two operations may be equal, so they are compared by identity. */
     @SuppressWarnings("ReferenceEquality")
     void remove(OrMapOperation operation) {
-        List<OrMapOperation> ofKey = operations.getOrDefault(operation.key(), List.of());
-        for (int i = 0; i < ofKey.size(); i++) {
-            if (ofKey.get(i) == operation) {
-                ofKey.remove(i);
-                break;
-            }
-        }
-        if (ofKey.isEmpty()) {
-            operations.remove(operation.key());
+        OfKey ofKey = keys.get(operation.key());
+        if (ofKey == null || --ofKey.count == 0) {
+            keys.remove(operation.key());
+        } else if (ofKey.removals.peekFirst() == operation) {
+            ofKey.removals.removeFirst();
+        } else if (ofKey.removals.peekLast() == operation) {
+            ofKey.removals.removeLast();
         }
     }
 
     /** Returns whether an equal removal is pending. */
     boolean hasRemoval(OrMapOperation removal) {
-        for (OrMapOperation operation : operations.getOrDefault(removal.key(), List.of())) {
-            if (operation instanceof OrMapOperation.Remove && same(operation, removal)) {
-                return true;
+        OfKey ofKey = keys.get(removal.key());
+        if (ofKey != null) {
+            for (OrMapOperation operation : ofKey.removals) {
+                if (same(operation, removal)) {
+                    return true;
+                }
             }
         }
         return false;
@@ -63,26 +68,19 @@ final class PendingKeys {
     }
 
     /** Returns whether pending removals will remove a key in its current state. */
+    /* A removal contains all dots that the key had then. So the newest one has all that remain of the earlier ones. */
     boolean willRemove(String key, HidingMap<OrMapValue> seen) {
-        List<OrMapOperation> ofKey = operations.get(key);
-        if (ofKey == null) {
+        OfKey ofKey = keys.get(key);
+        OrMapOperation newest = ofKey == null ? null : ofKey.removals.peekLast();
+        if (newest == null) {
             return false;
         }
         List<Dot> dots = seen.dots(key);
         for (Dot dot : dots) {
-            if (!removes(ofKey, dot)) {
+            if (!newest.delta().context().contains(dot)) {
                 return false;
             }
         }
         return !dots.isEmpty();
-    }
-
-    private static boolean removes(List<OrMapOperation> ofKey, Dot dot) {
-        for (OrMapOperation operation : ofKey) {
-            if (operation instanceof OrMapOperation.Remove && operation.delta().context().contains(dot)) {
-                return true;
-            }
-        }
-        return false;
     }
 }
