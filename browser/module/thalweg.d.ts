@@ -10,7 +10,14 @@
  * Contents: values and errors, client and container, audience, the data structures, typed values, presence, undo and redo.
  */
 
-/** A value that can be stored in a document. As in JSON, `NaN` and infinite numbers become null. */
+/**
+ * A value that can be stored in a document. It is copied as by `JSON.stringify`: `NaN` and infinite numbers become null,
+ * objects with a `toJSON` method, such as dates, become its result, and `undefined` and functions are omitted from objects
+ * and become null in arrays.
+ *
+ * A value is rejected with the code `argument` if it contains a cycle, a `BigInt`, a data structure instead of its handle, a
+ * built-in object such as a `Set`, `Map`, `Error` or typed array, or an instance of a class without enumerable members.
+ */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 /** A serializable reference to a data structure or blob, to be stored in a value. See {@link Container.resolve}. */
@@ -279,7 +286,7 @@ export type Resolved =
 
 /** An edit that was not added to the document. */
 export interface UnsentEdit {
-    /** The path of the data structure, as in handles. */
+    /** The path of the data structure, as in handles; `/` for acknowledged edits that the service has lost. */
     readonly path: string;
     /** The operation as it would have been sent; null for a new data structure or blob. */
     readonly operation: JsonValue;
@@ -340,13 +347,22 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /** The local edits that the service has not acknowledged, for example after the document was closed by an error. */
     readonly unsentEdits: readonly UnsentEdit[];
     /**
-     * Continues in a new container if this one was offline for so long that the service has deleted operations that it missed.
-     * Without this call, it is closed then with the status 410.
+     * Continues in a new container if this one cannot continue. Without this call, it is closed then with the status 410. In
+     * both cases it can still be read. Call this method on the new container, too. The `cause` is one of:
+     *
+     * - `outdated`: it was offline for so long that the service has deleted operations that it missed.
+     * - `restored`: the service has lost operations that it had received, for example because a backup was restored. Their edits
+     *   exist only in this container.
+     * - `recreated`: the document was deleted, and another one has its id. No edit was sent to that one.
      *
      * @param listener receives the new container, which contains the edits of this one, and the edits that could not be added
      */
     replaceWhenOutdated(
-        listener: (replacement: { container: Container<S>; unsentEdits: readonly UnsentEdit[] }) => void,
+        listener: (replacement: {
+            container: Container<S>;
+            unsentEdits: readonly UnsentEdit[];
+            cause: "outdated" | "restored" | "recreated";
+        }) => void,
     ): void;
     /** The sequence number of the last processed message. */
     readonly sequenceNumber: number;

@@ -58,6 +58,18 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void valuesThatJsonCannotRepresent() throws Exception {
+        assertThat(run("values.mjs", "thalweg.js")).containsExactly("refused", "converted");
+    }
+
+    @Test
+    void aServiceWithAnotherHistory(@TempDir Path folder) throws Exception {
+        try (ServiceProcess empty = ServiceProcess.start(folder)) {
+            assertThat(run("history.mjs", "thalweg.js", empty.address(""))).containsExactly("closed", "recreated");
+        }
+    }
+
+    @Test
     void typesAreInferredFromTheSchema() throws Exception {
         Samples.install(PROJECT);
         assertThat(ProcessCommand

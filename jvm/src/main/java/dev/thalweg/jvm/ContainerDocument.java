@@ -6,6 +6,7 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A service document. */
 final class ContainerDocument<T> extends SharedDocument<T> {
+    private static final int NOT_FOUND = 404;
+    private static final int GONE = 410;
+
     private final DocumentType<T> type;
     private final List<Answer<@Nullable Void>> waiting = new ArrayList<>();
     private final List<Value<?>> values = new ArrayList<>();
@@ -58,24 +62,66 @@ final class ContainerDocument<T> extends SharedDocument<T> {
         opened.replaceWhenOutdated(this::replaced);
     }
 
-    /* The new container has the same parts and edits. What could be undone before cannot be undone any more. */
+    /*
+     * The listeners of the application run last, so that their exceptions cannot prevent the replacement. The previous
+     * container is closed before, because edits that they make in it would be lost.
+     */
     private void replaced(Replacement replacement) {
         Container next = replacement.container();
         if (ended()) {
             next.dispose();
             return;
         }
-        reportUnsent(replacement.unsent());
-        T parts;
-        try {
-            parts = type.in(next);
-        } catch (IllegalArgumentException e) {
-            next.dispose();
-            end(Failure.permanent(422, "document " + id() + " was loaded again: " + e.getMessage()));
-            return;
-        }
+        Container previous = container;
+        T before = value();
         container = next;
-        replace(parts);
+        previous.dispose();
+        Failure failure = replacement.cause() == Replacement.Cause.RECREATED
+                ? Failure.permanent(GONE, "document " + id() + " was deleted, and another one has its id")
+                : continueIn(next);
+        List<Answer<@Nullable Void>> answers = takeWaiting();
+        try {
+            report(replacement.unsent(), replacement.cause() == Replacement.Cause.OUTDATED ? null : before, failure);
+        } finally {
+            boolean complete = replacement.unsent().stream().allMatch(edit -> edit.path().equals("/"));
+            for (Answer<@Nullable Void> answer : answers) {
+                if (complete && failure == null) {
+                    answer.succeeded(null);
+                } else {
+                    answer.failed(Failure.permanent(GONE,
+                            "document " + id() + " was loaded again without some pending edits"));
+                }
+            }
+        }
+    }
+
+    /*
+     * `lost` is the previous value if the service no longer has it. With a failure, the document ends afterwards and
+     * accepts no edits meanwhile.
+     */
+    private void report(List<UnsentEdit> unsent, @Nullable T lost, @Nullable Failure failure) {
+        try {
+            if (failure != null) {
+                container.dispose();
+            }
+            reportUnsent(unsent);
+            if (lost != null) {
+                reportLost(lost);
+            }
+        } finally {
+            if (failure != null) {
+                end(failure);
+            }
+        }
+    }
+
+    /* Returns why it is impossible, or null. What could be undone before cannot be undone any more. */
+    private @Nullable Failure continueIn(Container next) {
+        try {
+            replace(type.in(next));
+        } catch (IllegalArgumentException e) {
+            return Failure.permanent(422, "document " + id() + " was loaded again: " + e.getMessage());
+        }
         undo = new UndoRedoStackManager(next);
         observe(next);
         if (presence != null) {
@@ -86,8 +132,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
         if (disconnected()) {
             next.disconnect();
         }
-        on(new ContainerEvent.Saved());
         changed();
+        return null;
     }
 
     private void follow(SharedObject<?, ?> object) {
@@ -106,13 +152,16 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private void on(ContainerEvent event) {
         switch (event) {
             case ContainerEvent.Saved saved -> {
-                List<Answer<@Nullable Void>> answers = List.copyOf(waiting);
-                waiting.clear();
-                for (Answer<@Nullable Void> answer : answers) {
+                for (Answer<@Nullable Void> answer : takeWaiting()) {
                     answer.succeeded(null);
                 }
             }
-            case ContainerEvent.Closed closed -> end(closed.failure());
+            case ContainerEvent.Closed closed -> {
+                if (!ended()) {
+                    report(container.unsentEdits(), closed.failure().code() == NOT_FOUND ? value() : null,
+                            closed.failure());
+                }
+            }
             case ContainerEvent.ChannelAttached attached -> {
                 Handle handle = new Handle("/" + attached.dataStoreId() + "/" + attached.channelId());
                 if (container.resolve(handle) instanceof Resolved.Structure structure) {
@@ -122,6 +171,12 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             default -> {
             }
         }
+    }
+
+    private List<Answer<@Nullable Void>> takeWaiting() {
+        List<Answer<@Nullable Void>> answers = List.copyOf(waiting);
+        waiting.clear();
+        return answers;
     }
 
     @Override

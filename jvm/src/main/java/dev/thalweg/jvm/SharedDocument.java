@@ -28,6 +28,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private @Nullable Consumer<? super UnsentEdit> unsentListener;
     private final List<Failure> storeFailures = new ArrayList<>();
     private @Nullable Consumer<? super ServiceException> storeListener;
+    private @Nullable Consumer<? super T> lostListener;
     private boolean disconnected;
 
     SharedDocument(JvmPlatform platform, String id, T value, Runnable onEnd) {
@@ -42,6 +43,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /**
      * Returns a future that completes when the service has stored all edits made so far. It waits while there is no connection.
+     * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}.
      */
     public final CompletableFuture<@Nullable Void> synced() {
         return future(this::whenSynced);
@@ -177,9 +179,9 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     /**
-     * Sets the listener for edits that could not be added to the document. This is possible only if the client was offline for
-     * so long that the service has deleted operations that it missed. The document is then loaded again, and most edits are
-     * sent again.
+     * Sets the listener for edits that could not be added to the document. This is possible if an error closes the document,
+     * or if it is loaded again, because the service has deleted operations that the client missed or
+     * {@linkplain #onHistoryLost has lost some}. Most edits are sent again then.
      *
      * @param listener also receives the edits that were reported before it was set
      */
@@ -189,6 +191,33 @@ public abstract class SharedDocument<T> extends Shared<T> {
             reportUnsent(List.of());
             return null;
         });
+    }
+
+    /**
+     * Sets the listener that is called if the service no longer has a state of a service document that this client has
+     * received, so that acknowledged edits may be gone. After a restore of the service, the document has been loaded
+     * again, and the listener can repeat edits. If the document was deleted, it is closed after the call, even if
+     * another one has its id now.
+     *
+     * @param listener receives the previous value, which it can read but not edit; runs on the client's thread
+     */
+    public final void onHistoryLost(Consumer<? super T> listener) {
+        this.<@Nullable Void>run(() -> {
+            lostListener = listener;
+            return null;
+        });
+    }
+
+    /** Reports that the service has lost a state of the document. */
+    final void reportLost(T previous) {
+        Consumer<? super T> listener = lostListener;
+        if (listener != null) {
+            listener.accept(previous);
+        } else {
+            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
+                    "{0} was deleted, or restored to an earlier state; call onHistoryLost to read the previous one",
+                    name());
+        }
     }
 
     /** Returns whether the application has disconnected the document. */

@@ -416,7 +416,7 @@ public final class JsContainer {
         return existing;
     }
 
-    /** Continues in a new container if this one was offline for too long. */
+    /** Continues in a new container if this one cannot continue. */
     @JSExport
     public void replaceWhenOutdated(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
@@ -425,6 +425,11 @@ public final class JsContainer {
             JSObject event = Js.object();
             Js.define(event, "container", undo == null ? next : next.recordingEdits());
             Js.define(event, "unsentEdits", edits(replacement.unsent()));
+            Js.define(event, "cause", Js.out(switch (replacement.cause()) {
+                case OUTDATED -> "outdated";
+                case RESTORED -> "restored";
+                case RECREATED -> "recreated";
+            }));
             call(function, event);
         });
     }

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * After drop(), reconnect() opens the next connection when the back-off is over, unless disconnect() was called.
  *
  * A client with write access is ready when it has processed its own join; from then on it receives the same messages as
- * all other clients. A read-only client has no join. It is ready when it has processed all recorded messages.
+ * all other clients. A read-only client has no join. It is ready when it has processed all recorded messages. Neither
+ * happens before DeltaManager has checked that the service continues the same history.
  *
  * Operations that were in flight when the previous connection was lost may or may not have been sequenced. If they
  * were, then before the leave of that connection. Pending operations are therefore resubmitted only after this leave
@@ -54,7 +55,8 @@ import org.jspecify.annotations.Nullable;
  *   #9 leave a1 ready: CONNECTED, nothing to resubmit
  */
 final class Connection {
-    private static final int GONE = 410;
+    /** The code of failures after which the document has to be loaded again. */
+    static final int GONE = 410;
     private static final int TOO_LARGE = 413;
 
     private final Container container;
@@ -227,9 +229,9 @@ final class Connection {
         open.delta.submit(messages);
     }
 
-    /** Sends a signal. Does nothing without a connection. */
+    /** Sends a signal. Does nothing without a connection, or while it may lead to another document. */
     void signal(String content, @Nullable String targetClientId) {
-        if (attempt != null && attempt.clientId != null && attempt.delta != null) {
+        if (attempt != null && attempt.clientId != null && attempt.delta != null && !container.deltas.checking()) {
             attempt.delta.signal(content, targetClientId);
         }
     }
@@ -277,8 +279,8 @@ final class Connection {
         Outcome<Container> loaded = loading;
         loading = null;
         if (loaded == null && failure.code() == GONE && container.replace()) {
-            disconnect(failure.message());
             outdated = true;
+            disconnect(failure.message());
             return;
         }
         close(failure);
@@ -474,8 +476,9 @@ final class Connection {
             for (Signal signal : connected.initialSignals()) {
                 container.signals.received(signal);
             }
-            container.deltas.receive(connected.initialMessages());
-            container.deltas.catchUp();
+            if (attempt == this) {
+                container.deltas.catchUp(connected.initialMessages());
+            }
         }
 
         void proceed() {
@@ -544,7 +547,7 @@ final class Connection {
                 joinTimer = timers.schedule(options.initialBackoffMillis(), () -> {
                     joinTimer = null;
                     caughtUp = false;
-                    container.deltas.catchUp();
+                    container.deltas.catchUp(List.of());
                 });
             }
         }

@@ -38,6 +38,7 @@ public final class Container {
     final Quorum quorum = new Quorum(events);
     final Audience audience = new Audience(events);
     final Connection connection;
+    final History history;
     final DeltaManager deltas;
     final Inbound inbound;
     final Submissions submissions;
@@ -48,6 +49,8 @@ public final class Container {
     final Election election;
     final NoopScheduler noops;
     final Signals signals;
+    /** Why this container has replaced another one, or null if it has not. */
+    Replacement.@Nullable Cause cause;
     private final Map<String, Channel> objects = new LinkedHashMap<>();
     private SummaryNode.@Nullable Tree attaching;
     private boolean creating;
@@ -59,10 +62,11 @@ public final class Container {
         types = services.types().and(schema.objects().values());
         connection = new Connection(this);
         inbound = new Inbound(this);
-        deltas = new DeltaManager(services.timers(), services.ids(), services.options(), inbound);
         submissions = new Submissions(this);
         parts = new DocumentParts(new DocumentMetadata(), new RecentBatches(), services.types().ids(),
                 new AttachmentBlobs(submissions, services.ids()));
+        history = new History(services.timers(), parts.metadata);
+        deltas = new DeltaManager(services.timers(), services.ids(), services.options(), history, inbound);
         stores = new DataStores(this);
         writer = new SummaryWriter(stores, parts);
         summarizer = new Summarizer(this);
@@ -314,11 +318,12 @@ public final class Container {
     }
 
     /**
-     * Continues in a new container if this one was offline for so long that the service has deleted messages which it
-     * needs. Without this call, it is closed then with code 410. Meanwhile it accepts edits.
+     * Continues in a new container if this one cannot continue for a {@link Replacement.Cause}: the service has deleted
+     * messages that it needs, or has another history of the document. Without this call, it is closed then with code
+     * 410. Meanwhile it accepts edits.
      *
      * @param listener receives the new container, which contains the edits of this one, and those edits that could not
-     *                 be added to it. This container is closed afterwards
+     *                 be added to it. This container is closed afterwards, and can still be read
      */
     public void replaceWhenOutdated(Listener<? super Replacement> listener) {
         Replacing replacing = new Replacing(this, listener);
@@ -486,6 +491,7 @@ public final class Container {
         service = document;
         connection.start(document, loading);
         summarizer.start(document, base);
+        history.start(base);
         deltas.start(document, base == null ? 0 : base.sequenceNumber(), minimumSequenceNumber,
                 loading == null ? 0 : services.options().loadAttempts());
         SummaryPolicy policy = services.summaries();
@@ -493,8 +499,7 @@ public final class Container {
             policy.watch(new ObservedContainer(this));
         }
         if (loading != null) {
-            deltas.receive(logTail);
-            deltas.catchUp();
+            deltas.catchUp(logTail);
         }
     }
 

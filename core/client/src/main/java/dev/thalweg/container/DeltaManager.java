@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Delivers the messages of a document exactly once and in order. Messages can arrive early, twice, or not at all;
  * missing ones are read from the service's record, with one request at a time.
+ *
+ * <p>After a reconnect, no message is processed until the service has shown that it continues the same {@link History}.
+ * The request for missed messages begins with the last processed one, so that this takes no additional round trip.
  */
 final class DeltaManager {
     /** Receives the ordered messages. */
@@ -49,6 +52,7 @@ final class DeltaManager {
     private static final int MAX_GAPS = 4;
 
     private final Timers timers;
+    private final History history;
     private final Handler handler;
     private final Backoff backoff;
     private final Map<Integer, SequencedMessage> early = new HashMap<>();
@@ -67,11 +71,17 @@ final class DeltaManager {
      */
     private int disconnects;
     private boolean catchingUp;
+    /* Whether messages are buffered, because the service may have another history. */
+    private boolean checking;
+    /* The highest sequence number that this connection has delivered, or 0. */
+    private int newest;
+    private boolean diverged;
     private boolean stopped;
     private @Nullable Subscription retry;
 
-    DeltaManager(Timers timers, Ids ids, ContainerOptions options, Handler handler) {
+    DeltaManager(Timers timers, Ids ids, ContainerOptions options, History history, Handler handler) {
         this.timers = timers;
+        this.history = history;
         this.handler = handler;
         this.backoff = new Backoff(options.initialBackoffMillis(), options.maximumBackoffMillis(), ids);
     }
@@ -99,23 +109,49 @@ final class DeltaManager {
         return processing;
     }
 
+    /** Returns whether it is still unknown if the service of the current connection has the same history. */
+    boolean checking() {
+        return checking;
+    }
+
+    /** Returns whether processing has stopped because the service has lost messages that were processed. */
+    boolean diverged() {
+        return diverged;
+    }
+
     /** Processes received messages, or buffers them if earlier ones are missing. */
     void receive(List<SequencedMessage> messages) {
+        int disconnectsBefore = disconnects;
         for (SequencedMessage message : messages) {
+            if (disconnectsBefore != disconnects) {
+                return;
+            }
             int sequenceNumber = message.sequenceNumber();
-            if (sequenceNumber == last + 1 && early.isEmpty() && !processing && pauses == 0 && !stopped) {
+            newest = Math.max(newest, sequenceNumber);
+            if (sequenceNumber == last + 1 && early.isEmpty() && !processing && ready()) {
                 process(message);
             } else if (sequenceNumber > last && early.size() < MAX_EARLY) {
                 early.putIfAbsent(sequenceNumber, message);
+            } else if (checking) {
+                compare(message);
             }
         }
         drain();
     }
 
-    /** Reads all recorded messages, then calls {@link Handler#caughtUp}. */
-    void catchUp() {
-        catchingUp = true;
-        fetch();
+    /**
+     * Checks the history, reads all recorded messages, then calls {@link Handler#caughtUp}.
+     *
+     * @param received the messages that came with the connection or the summary
+     */
+    void catchUp(List<SequencedMessage> received) {
+        int disconnectsBefore = disconnects;
+        checking = !history.confirmed();
+        receive(received);
+        if (disconnectsBefore == disconnects) {
+            catchingUp = true;
+            fetch();
+        }
     }
 
     /** Pauses processing until {@link #release} has been called as often. Received messages are buffered. */
@@ -134,6 +170,12 @@ final class DeltaManager {
         disconnects++;
         fetching = false;
         catchingUp = false;
+        // The next connection may lead to a history that lacks these messages.
+        early.clear();
+        history.doubt();
+        checking = true;
+        newest = 0;
+        gaps = 0;
         cancelRetry();
         backoff.reset();
     }
@@ -141,22 +183,50 @@ final class DeltaManager {
     /** Stops processing permanently. */
     void stop() {
         stopped = true;
-        early.clear();
         pause();
+    }
+
+    private boolean ready() {
+        return pauses == 0 && !checking && !stopped;
+    }
+
+    /* Ends the check if the message has the sequence number of the last processed one. */
+    private void compare(SequencedMessage message) {
+        SequencedMessage own = history.last();
+        if (own != null && own.sequenceNumber() == message.sequenceNumber()) {
+            compared(History.same(own, message));
+        }
+    }
+
+    private void compared(boolean same) {
+        if (same) {
+            checking = false;
+            history.confirm();
+        } else {
+            diverged = true;
+            outdated("the history of the document up to message " + last + " has changed at the service");
+        }
+    }
+
+    private void outdated(String reason) {
+        if (!stopped) {
+            stop();
+            handler.unreadable(Failure.permanent(Connection.GONE, reason + ": load the document again"));
+        }
     }
 
     private void drain() {
         if (processing) {
             return;
         }
-        while (pauses == 0 && !stopped && !early.isEmpty()) {
+        while (ready() && !early.isEmpty()) {
             SequencedMessage next = early.remove(last + 1);
             if (next == null) {
                 break;
             }
             process(next);
         }
-        if (pauses == 0 && !stopped && !early.isEmpty()) {
+        if (ready() && !early.isEmpty()) {
             fetch();
         }
     }
@@ -167,6 +237,7 @@ final class DeltaManager {
             handler.aboutToProcess();
             last = message.sequenceNumber();
             minimum = Math.max(minimum, message.minimumSequenceNumber());
+            history.processed(message);
             handler.process(message);
         } finally {
             processing = false;
@@ -178,36 +249,59 @@ final class DeltaManager {
         if (record == null || fetching || stopped || retry != null) {
             return;
         }
+        SequencedMessage own = history.last();
+        if (checking && own == null) {
+            readSummary(false);
+            return;
+        }
         fetching = true;
         int disconnectsBefore = disconnects;
         int from = last;
+        SequencedMessage repeated = checking || !history.confirmed() ? own : null;
         int to = catchingUp ? Integer.MAX_VALUE : earliest();
-        record.deltas(from, to, new Outcome<>() {
+        record.deltas(repeated == null ? from : from - 1, to, new Outcome<>() {
             @Override
             public void succeeded(List<SequencedMessage> page) {
                 if (disconnectsBefore == disconnects) {
                     fetching = false;
-                    fetched(from, page);
+                    fetched(from, repeated, page);
                 }
             }
 
             @Override
             public void failed(Failure failure) {
-                if (disconnectsBefore != disconnects || stopped) {
-                    return;
-                }
-                fetching = false;
-                if (tries == 0 ? failure.retryable() : tries > 1 && RetryPolicy.retriesOpening(failure)) {
-                    tries = Math.max(0, tries - 1);
-                    retryIn(Math.max(backoff.next(), failure.retryAfterMillis()));
-                } else {
-                    handler.unreadable(failure);
+                if (disconnectsBefore == disconnects) {
+                    fetching = false;
+                    readFailed(failure);
                 }
             }
         });
     }
 
-    private void fetched(int from, List<SequencedMessage> page) {
+    private void readFailed(Failure failure) {
+        history.doubt();
+        // The next page cannot begin with a known message.
+        checking |= history.last() == null;
+        if (tries == 0 ? failure.retryable() : tries > 1 && RetryPolicy.retriesOpening(failure)) {
+            tries = Math.max(0, tries - 1);
+            retryIn(Math.max(backoff.next(), failure.retryAfterMillis()));
+        } else {
+            handler.unreadable(failure);
+        }
+    }
+
+    /* `repeated` is the processed message with which the page should begin, if any. */
+    private void fetched(int from, @Nullable SequencedMessage repeated, List<SequencedMessage> page) {
+        boolean overlaps = false;
+        if (repeated != null && !page.isEmpty() && page.get(0).sequenceNumber() == from) {
+            overlaps = true;
+            compared(History.same(repeated, page.get(0)));
+        } else if (checking) {
+            notRecorded(!page.isEmpty());
+            return;
+        } else if (!page.isEmpty()) {
+            history.confirm();
+        }
         if (stopped) {
             return;
         }
@@ -226,12 +320,12 @@ final class DeltaManager {
         if (fetching || stopped) {
             return;
         }
-        if (catchingUp && !page.isEmpty() && progress) {
+        if (catchingUp && !page.isEmpty() && (progress || overlaps)) {
             fetch();
         } else if (pauses == 0 && !early.isEmpty()) {
             // A message was broadcast that is not in the record yet, or has been deleted from it.
             if (++gaps % MAX_GAPS == 0) {
-                readSummary();
+                readSummary(false);
             } else {
                 retryIn(backoff.next());
             }
@@ -245,10 +339,24 @@ final class DeltaManager {
     }
 
     /*
-     * Services can delete messages that a summary covers. The summary may contain some of them. Without the others,
-     * this replica cannot continue.
+     * The record lacks the last processed message. Either the history is shorter, or the message was deleted, or it has
+     * not been recorded yet: Routerlicious broadcasts messages first.
      */
-    private void readSummary() {
+    private void notRecorded(boolean deleted) {
+        if (!deleted && newest > 0 && newest < last) {
+            compared(false);
+        } else if (deleted || ++gaps % MAX_GAPS == 0) {
+            readSummary(deleted);
+        } else {
+            retryIn(backoff.next());
+        }
+    }
+
+    /*
+     * Services can delete messages that a summary covers. The summary may contain some of them. Without the others,
+     * this replica cannot continue. `deleted` is whether the record begins after the last processed message.
+     */
+    private void readSummary(boolean deleted) {
         DocumentService record = service;
         if (record == null) {
             return;
@@ -260,7 +368,7 @@ final class DeltaManager {
             public void succeeded(@Nullable StoredSummary stored) {
                 if (disconnectsBefore == disconnects && !stopped) {
                     fetching = false;
-                    bridge(stored);
+                    bridge(stored, deleted);
                 }
             }
 
@@ -268,35 +376,50 @@ final class DeltaManager {
             public void failed(Failure failure) {
                 if (disconnectsBefore == disconnects && !stopped) {
                     fetching = false;
-                    retryIn(Math.max(backoff.next(), failure.retryAfterMillis()));
+                    if (checking) {
+                        readFailed(failure);
+                    } else {
+                        retryIn(Math.max(backoff.next(), failure.retryAfterMillis()));
+                    }
                 }
             }
         });
     }
 
-    private void bridge(@Nullable StoredSummary stored) {
+    private void bridge(@Nullable StoredSummary stored, boolean deleted) {
         int covered = 0;
         int before = last;
+        boolean checked = checking;
         if (stored != null) {
             try {
                 covered = SummaryBase.of(stored).sequenceNumber();
+                if (checking && history.last() == null) {
+                    boolean same = history.beganWith(stored);
+                    // Otherwise, a later summary may have replaced that of this container.
+                    if (same || last == 0) {
+                        compared(same);
+                    }
+                }
             } catch (ProtocolException e) {
                 retryIn(backoff.next());
                 return;
             }
             receive(SummaryBase.logTail(stored));
         }
-        if (covered > last) {
-            handler.unreadable(Failure.permanent(410, "the service has deleted the messages " + (last + 1) + " to "
-                    + covered + ", which a summary covers: load the document again"));
-            return;
-        }
-        if (last > before) {
+        boolean progress = last > before || checked && !checking;
+        if (checking && !deleted && covered < last && newest <= last) {
+            compared(false);
+        } else if (checking && (deleted || covered >= last)) {
+            outdated("the service no longer has message " + last + ", the last one that this client has processed");
+        } else if (covered > last && !checked) {
+            outdated("the service has deleted the messages " + (last + 1) + " to " + covered
+                    + ", which a summary covers");
+        } else if (progress) {
             backoff.reset();
             gaps = 0;
         }
         if (!fetching && !stopped) {
-            retryIn(last > before ? 0 : backoff.next());
+            retryIn(progress ? 0 : backoff.next());
         }
     }
 

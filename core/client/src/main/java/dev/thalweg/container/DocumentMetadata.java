@@ -1,11 +1,13 @@
 package dev.thalweg.container;
 
 import dev.thalweg.json.JsonBoolean;
+import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.storage.SummaryNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,12 @@ final class DocumentMetadata {
     private JsonObject metadata = JsonObject.EMPTY;
     private Features features = Features.ALL;
 
+    /** Returns the metadata in a summary. */
+    static JsonObject read(SummaryNode.Tree tree) throws ProtocolException {
+        String text = tree.requireText(DocumentFormat.METADATA, "the summary");
+        return JsonCasts.object(JsonValue.parse(text), DocumentFormat.METADATA);
+    }
+
     void load(JsonObject loaded) {
         metadata = loaded;
         features = features();
@@ -29,6 +37,17 @@ final class DocumentMetadata {
 
     JsonObject value() {
         return metadata;
+    }
+
+    /** Returns whether other metadata belongs to this document, and not to another one that has the same id. */
+    boolean sameDocument(JsonObject other) {
+        return agrees(other, "telemetryDocumentId") && agrees(other, "createContainerTimestamp");
+    }
+
+    /* Older versions of Fluid do not write all members, and later summaries add them. */
+    private boolean agrees(JsonObject other, String name) {
+        JsonValue own = metadata.get(name);
+        return own == null || !other.has(name) || own.equals(other.get(name));
     }
 
     /** Returns the message features that the document permits. */

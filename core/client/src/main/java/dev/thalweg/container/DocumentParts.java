@@ -2,7 +2,6 @@ package dev.thalweg.container;
 
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +28,7 @@ final class DocumentParts {
      * @throws ProtocolException if a required part is missing or invalid
      */
     void load(SummaryNode.Tree tree) throws ProtocolException {
-        String text = tree.requireText(DocumentFormat.METADATA, "the summary");
-        metadata.load(JsonCasts.object(JsonValue.parse(text), DocumentFormat.METADATA));
+        metadata.load(DocumentMetadata.read(tree));
         recent.load(tree.text(DocumentFormat.RECENT_BATCHES));
         chunks.load(tree.text(DocumentFormat.CHUNKS));
         blobs.load(tree.tree(DocumentFormat.BLOBS));

@@ -19,18 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class Inbound implements DeltaManager.Handler {
     private final Container container;
     private @Nullable String openBatch;
-    private @Nullable SequencedMessage last;
     private final List<Runnable> delayed = new ArrayList<>();
     private boolean processing;
 
     Inbound(Container container) {
         this.container = container;
-    }
-
-    /** Returns the last processed message, or null if there was none. */
-    @Nullable
-    SequencedMessage last() {
-        return last;
     }
 
     /**
@@ -94,7 +87,6 @@ final class Inbound implements DeltaManager.Handler {
     }
 
     private void dispatch(SequencedMessage message, boolean live) {
-        last = message;
         boolean local = message.clientId() != null
                 && (message.clientId().equals(container.connection.clientId())
                         || container.submissions.expects(message.clientId()));

@@ -97,13 +97,17 @@ final class Loader {
 
             @Override
             public void failed(Failure failure) {
-                if (RetryPolicy.retriesOpening(failure) && ++tries < services.options().loadAttempts()) {
-                    services.timers().schedule(Math.max(backoff.next(), failure.retryAfterMillis()), () -> load());
-                } else {
-                    outcome.failed(failure);
-                }
+                retryIf(RetryPolicy.retriesOpening(failure), failure);
             }
         });
+    }
+
+    private void retryIf(boolean useful, Failure failure) {
+        if (useful && ++tries < services.options().loadAttempts()) {
+            services.timers().schedule(Math.max(backoff.next(), failure.retryAfterMillis()), () -> load());
+        } else {
+            outcome.failed(failure);
+        }
     }
 
     private void fill(DocumentService service, StoredSummary stored) throws ProtocolException {
@@ -124,7 +128,18 @@ final class Loader {
         aliases(container, tree.text(DocumentFormat.ALIASES));
         initialObjects(container);
         container.begin(service, SummaryBase.of(stored), protocol.minimumSequenceNumber(), SummaryBase.logTail(stored),
-                outcome);
+                new Outcome<>() {
+                    @Override
+                    public void succeeded(Container loaded) {
+                        outcome.succeeded(loaded);
+                    }
+
+                    /* The messages no longer follow the summary that was read. */
+                    @Override
+                    public void failed(Failure failure) {
+                        retryIf(failure.code() == Connection.GONE, failure);
+                    }
+                });
     }
 
     private static void aliases(Container container, @Nullable String text) throws ProtocolException {

@@ -72,6 +72,15 @@ final class PendingBatch {
         return acknowledged == lead + messages;
     }
 
+    /** Returns the maximum number of bytes necessary to send the operations. */
+    int bytes() {
+        int bytes = 0;
+        for (PendingOp operation : operations) {
+            bytes += Outbox.bytes(operation);
+        }
+        return bytes;
+    }
+
     /** Returns the unacknowledged operations. */
     List<PendingOp> remaining() {
         return messages > 1 ? Outbox.part(operations, Math.max(0, acknowledged - lead), operations.size()) : operations;

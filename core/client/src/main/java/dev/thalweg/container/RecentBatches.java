@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ids of the batches in the collaboration window, to detect duplicates. A resubmitted batch contains its id. The id
  * of other batches is {@code clientId_[csn]}, with the client sequence number of the first message; it is computed only
- * when it is compared.
+ * while the window contains a resubmitted batch.
  */
 final class RecentBatches {
     private record Batch(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
@@ -24,7 +24,10 @@ final class RecentBatches {
     }
 
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
-    private final Map<String, Integer> explicit = new HashMap<>();
+    /* The sequence numbers of all batches by id, but empty while there is no explicit id and thus no duplicate. */
+    private final Map<String, Integer> byId = new HashMap<>();
+    /* The number of batches with an explicit id. */
+    private int explicit;
 
     /** Returns the id of a batch that was not resubmitted. */
     static String id(String clientId, int csn) {
@@ -53,23 +56,17 @@ final class RecentBatches {
      * @return the sequence number of the previous batch with the same id, or -1 if there is none
      */
     int note(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
-        int before = -1;
-        if (explicitId != null) {
-            before = find(explicitId);
-        } else if (!explicit.isEmpty()) {
-            Integer place = explicit.get(id(clientId, csn));
-            before = place == null ? -1 : place;
-        }
-        add(new Batch(sequenceNumber, clientId, csn, explicitId));
-        return before;
+        return add(new Batch(sequenceNumber, clientId, csn, explicitId));
     }
 
     /** Removes the batches that all clients have processed. */
     void minimum(int minimumSequenceNumber) {
         while (!batches.isEmpty() && batches.getFirst().sequenceNumber() < minimumSequenceNumber) {
             Batch old = batches.removeFirst();
-            if (old.explicitId() != null) {
-                explicit.remove(old.explicitId());
+            if (old.explicitId() != null && --explicit == 0) {
+                byId.clear();
+            } else if (explicit > 0) {
+                byId.remove(old.id());
             }
         }
     }
@@ -87,24 +84,15 @@ final class RecentBatches {
         return new JsonArray(pairs).toJson();
     }
 
-    private void add(Batch batch) {
-        batches.add(batch);
-        if (batch.explicitId() != null) {
-            explicit.put(batch.explicitId(), batch.sequenceNumber());
-        }
-    }
-
-    /* Scans the window, once for each resubmitted batch. */
-    private int find(String id) {
-        Integer place = explicit.get(id);
-        if (place != null) {
-            return place;
-        }
-        for (Batch batch : batches) {
-            if (id.endsWith("]") && id.startsWith(batch.clientId()) && batch.id().equals(id)) {
-                return batch.sequenceNumber();
+    /* Returns the sequence number of the previous batch with the same id, or -1. */
+    private int add(Batch batch) {
+        if (batch.explicitId() != null && explicit++ == 0) {
+            for (Batch earlier : batches) {
+                byId.put(earlier.id(), earlier.sequenceNumber());
             }
         }
-        return -1;
+        batches.add(batch);
+        Integer before = explicit == 0 ? null : byId.put(batch.id(), batch.sequenceNumber());
+        return before == null ? -1 : before;
     }
 }

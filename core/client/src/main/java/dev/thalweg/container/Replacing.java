@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -12,21 +14,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a container that cannot continue, because the service has deleted messages that it has not processed: loads
- * the latest state of the document and sends the pending edits again.
+ * Replaces a container that cannot continue for a {@link Replacement.Cause}: loads the latest state of the document and
+ * sends the pending edits again.
  */
 /*
  * The previous container remains open offline until then, and accepts edits. They are sent as they were encoded, and
  * applied when they are sequenced. When nothing is pending any more in either container, the new one takes over.
  */
 final class Replacing implements PendingOp.Owner {
+    private static final String DELETED = "the document was deleted, and another one has its id";
+
     private final Container previous;
     private final Listener<? super Replacement> listener;
     private final List<UnsentEdit> unsent = new ArrayList<>();
+    /* The operations of `unsent`. They remain pending in the previous container, so that it never counts as saved. */
+    private final List<PendingOp> refused = new ArrayList<>();
     private final Set<String> created = new HashSet<>();
     private @Nullable Container next;
     private @Nullable Subscription events;
     private boolean sending;
+    private boolean restored;
+    private boolean recreated;
 
     Replacing(Container previous, Listener<? super Replacement> listener) {
         this.previous = previous;
@@ -40,6 +48,9 @@ final class Replacing implements PendingOp.Owner {
                     @Override
                     public void succeeded(Container container) {
                         next = container;
+                        restored |= previous.deltas.diverged();
+                        recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
+                        created.clear();
                         events = container.subscribe(event -> advance());
                         advance();
                     }
@@ -74,21 +85,36 @@ final class Replacing implements PendingOp.Owner {
             container.dispose();
         } else if (container.disposed()) {
             end();
+            restored |= container.deltas.diverged();
             for (PendingBatch batch : container.submissions.take()) {
-                batch.remaining().forEach(edit -> unsent.add(UnsentEdit.of(edit, "the document was closed again")));
+                batch.remaining().forEach(edit -> refuse(edit, "the document was closed again"));
             }
             later(previous.services.options().maximumBackoffMillis());
         } else if (container.connectionState() == ConnectionState.CONNECTED) {
             sending = true;
-            while (!container.dirty() && previous.dirty()) {
+            if (!container.dirty()) {
                 previous.submissions.take().forEach(batch -> send(container, batch));
             }
             sending = false;
             if (!container.dirty()) {
                 end();
-                listener.on(new Replacement(container, unsent));
-                previous.connection.close(Failure.permanent(410, "the document was loaded again"));
+                handOver(container);
             }
+        }
+    }
+
+    private void handOver(Container container) {
+        String reason = "the document was loaded again";
+        if (recreated || restored) {
+            container.cause = recreated ? Replacement.Cause.RECREATED : Replacement.Cause.RESTORED;
+            reason = recreated ? DELETED : "the service has lost edits that it had acknowledged";
+            unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
+        }
+        previous.submissions.stored(refused);
+        try {
+            listener.on(new Replacement(container, unsent));
+        } finally {
+            previous.connection.close(Failure.permanent(Connection.GONE, reason));
         }
     }
 
@@ -107,27 +133,27 @@ final class Replacing implements PendingOp.Owner {
                 if (refusal == null) {
                     container.submissions.submit(new PendingOp.Repeated(this, edit));
                 } else if (!refusal.isEmpty()) {
-                    unsent.add(UnsentEdit.of(edit, refusal));
+                    refuse(edit, refusal);
                 }
             }
         });
     }
 
+    private void refuse(PendingOp edit, String reason) {
+        refused.add(edit);
+        unsent.add(UnsentEdit.of(edit, reason));
+    }
+
     /* Returns why an edit cannot be sent, an empty text if it is in the document already, or null if it can be sent. */
     private @Nullable String refusal(Container container, PendingOp edit, boolean sent) {
+        if (recreated) {
+            return DELETED;
+        }
         if (!container.writable()) {
             return "the client may not write any more";
         }
         return switch (edit) {
-            case PendingOp.Edit change -> {
-                String path = change.owner().path();
-                yield !change.operation().repeatable(false) ? "it has a result, which is unknown"
-                        : !change.operation().repeatable(sent) ? "the service may have stored it before"
-                                : container.stores.resolve(path) == null && !created.contains(path)
-                                        && !created.contains("/" + change.owner().dataStoreId())
-                                                ? "its part of the document was deleted"
-                                                : null;
-            }
+            case PendingOp.Edit change -> refusalOfEdit(container, change, sent);
             case PendingOp.Attach attach -> container.stores.resolve(attach.channel().path()) == null
                     ? create(attach.channel().path())
                     : "";
@@ -136,6 +162,23 @@ final class Replacing implements PendingOp.Owner {
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
             case PendingOp.Repeated repeated -> refusal(container, repeated.edit(), sent);
         };
+    }
+
+    private @Nullable String refusalOfEdit(Container container, PendingOp.Edit edit, boolean sent) {
+        ChannelOperation operation = edit.operation();
+        String path = edit.owner().path();
+        if (!operation.repeatable(false)) {
+            return "it has a result, which is unknown, or depends on the previous state";
+        }
+        if (!operation.repeatable(sent)) {
+            return "the service may have stored it before";
+        }
+        if (restored && !operation.repeatableAfterRestore(container.sequenceNumber())) {
+            return "it depends on edits that the service has lost";
+        }
+        boolean exists = container.stores.resolve(path) != null || created.contains(path)
+                || created.contains("/" + edit.owner().dataStoreId());
+        return exists ? null : "its part of the document no longer exists";
     }
 
     private @Nullable String create(String path) {

@@ -4,6 +4,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.ServiceConfiguration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +22,20 @@ final class Submissions {
      */
     private static final int MAX_PACKED_BYTES = OpCompressor.MAX_UNPACKED / 2;
 
+    /**
+     * The number of pending batches above which consecutive ones are joined when they are resubmitted, because services
+     * limit the rate of messages.
+     */
+    private static final int MAX_SEPARATE_BATCHES = 1_000;
+
+    /** The maximum size of joined batches, as estimated by {@link Outbox#bytes}: about 16,000 characters. */
+    private static final int MAX_JOINED_BYTES = 48_000;
+
     private final Container container;
     private final Outbox outbox;
     private final PendingState pending = new PendingState();
+    /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
+    private final List<PendingOp> taken = new ArrayList<>();
     private int announced;
     private boolean enforced;
     private int maxMessageSize;
@@ -38,7 +50,7 @@ final class Submissions {
 
     /** Returns the number of unacknowledged operations. */
     int count() {
-        return outbox.size() + pending.count();
+        return outbox.size() + pending.count() + taken.size();
     }
 
     /** Sets the maximum message size that the service has announced. */
@@ -184,10 +196,20 @@ final class Submissions {
 
     /** Resubmits all unacknowledged operations in order. */
     void resubmit() {
-        for (PendingBatch batch : pending.drain()) {
-            String name = batch.resubmissionId(container.services.ids().uuid());
+        List<PendingBatch> batches = pending.drain();
+        int limit = batches.size() > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
+        int next = 0;
+        while (next < batches.size()) {
+            // If the previous connection is still sequencing batches, the first one is detected as a duplicate.
+            String name = batches.get(next).resubmissionId(container.services.ids().uuid());
+            List<PendingOp> operations = new ArrayList<>();
+            int bytes = 0;
+            do {
+                bytes += batches.get(next).bytes();
+                operations.addAll(batches.get(next++).remaining());
+            } while (next < batches.size() && bytes + batches.get(next).bytes() <= limit);
             outbox.resubmit(name, () -> {
-                for (PendingOp operation : batch.remaining()) {
+                for (PendingOp operation : operations) {
                     operation.owner().resubmit(operation);
                 }
             });
@@ -197,17 +219,25 @@ final class Submissions {
 
     /** Calls a visitor for all unacknowledged operations. */
     void forEach(Listener<PendingOp> visitor) {
+        taken.forEach(visitor::on);
         pending.forEach(visitor);
         outbox.forEach(visitor);
     }
 
-    /** Removes and returns all unacknowledged operations. */
+    /** Returns the operations that were not taken before. They remain unacknowledged until {@link #stored}. */
     List<PendingBatch> take() {
         List<PendingBatch> all = pending.drain();
         if (outbox.size() > 0) {
             all.add(new PendingBatch(outbox.take(0), null));
         }
+        all.forEach(batch -> taken.addAll(batch.remaining()));
         return all;
+    }
+
+    /** Called when the replacement of this container has stored all taken operations except for some. */
+    void stored(List<PendingOp> except) {
+        taken.clear();
+        taken.addAll(except);
     }
 
     /** Returns whether the next acknowledgement will come from a connection, which may be a previous one. */

@@ -162,7 +162,7 @@ final class Summarizer {
             container.deltas.hold();
             holding = true;
             writtenAt = container.deltas.sequenceNumber();
-            tree = container.writer.write(on, container.inbound.last());
+            tree = container.writer.write(on, container.history.last());
             document.uploadSummary(tree, on.handle(), Outcome.then(this, handle -> {
                 if (run == this) {
                     propose(on, handle);

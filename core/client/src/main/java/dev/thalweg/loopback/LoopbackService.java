@@ -35,12 +35,12 @@ public final class LoopbackService implements ServiceFactory {
     final Timers timers;
     final Ids ids;
     final LoopbackOptions options;
+    final SummaryStore store = new SummaryStore(new MemoryObjectStore());
     private final @Nullable LoopbackTimers clock;
     private final DeliveryQueue own;
     private final List<LoopbackLink> links = new ArrayList<>();
     private final Map<String, LoopbackLink> linksByClient = new LinkedHashMap<>();
     private final Map<String, LoopbackDocument> documents = new LinkedHashMap<>();
-    private final SummaryStore store = new SummaryStore(new MemoryObjectStore());
 
     private LoopbackService(Timers timers, @Nullable LoopbackTimers clock, Ids ids, LoopbackOptions options) {
         this.queues = new DeliveryQueues(clock == null ? timers : null);

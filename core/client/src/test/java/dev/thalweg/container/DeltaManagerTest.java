@@ -25,8 +25,9 @@ class DeltaManagerTest {
     private final List<Outcome<List<SequencedMessage>>> asked = new ArrayList<>();
     private int caughtUp;
 
+    private final History history = new History(new StillTimers(), new DocumentMetadata());
     private final DeltaManager deltas = new DeltaManager(new StillTimers(), new NoChance(), ContainerOptions.DEFAULT,
-            new DeltaManager.Handler() {
+            history, new DeltaManager.Handler() {
                 @Override
                 public void aboutToProcess() {}
 
@@ -48,15 +49,15 @@ class DeltaManagerTest {
 
     @Test
     void repeatsRequestAfterReconnect() {
-        deltas.start(new AskedService(), 5, 0, 0);
-        deltas.catchUp();
+        start();
+        deltas.catchUp(List.of());
         deltas.pause();
         asked.get(0).succeeded(List.of(message(6)));
         assertThat(processed).isEmpty();
         assertThat(deltas.sequenceNumber()).isEqualTo(5);
-        deltas.catchUp();
+        deltas.catchUp(List.of());
         assertThat(asked).hasSize(2);
-        asked.get(1).succeeded(List.of(message(6), message(7)));
+        asked.get(1).succeeded(List.of(message(5), message(6), message(7)));
         asked.get(2).succeeded(List.of());
         assertThat(processed).containsExactly(6, 7);
         assertThat(caughtUp).isEqualTo(1);
@@ -64,13 +65,40 @@ class DeltaManagerTest {
 
     @Test
     void ignoresFailureOfPreviousConnection() {
-        deltas.start(new AskedService(), 5, 0, 0);
-        deltas.catchUp();
+        start();
+        deltas.catchUp(List.of());
         deltas.pause();
-        deltas.catchUp();
+        deltas.catchUp(List.of());
         asked.get(0).failed(Failure.permanent(500, "the old link"));
-        asked.get(1).succeeded(List.of(message(6)));
+        asked.get(1).succeeded(List.of(message(5), message(6)));
         assertThat(processed).containsExactly(6);
+    }
+
+    @Test
+    void forgetsEarlyMessagesOfPreviousConnection() {
+        start();
+        deltas.receive(List.of(message(7)));
+        deltas.pause();
+        deltas.catchUp(List.of());
+        asked.get(1).succeeded(List.of(message(5), message(6)));
+        assertThat(processed).containsExactly(6);
+    }
+
+    @Test
+    void checksHistoryWithTheRequestForMissedMessages() {
+        start();
+        deltas.pause();
+        deltas.catchUp(List.of(message(6)));
+        assertThat(processed).isEmpty();
+        assertThat(asked).hasSize(1);
+        asked.get(0).succeeded(List.of(message(5)));
+        assertThat(processed).containsExactly(6);
+    }
+
+    private void start() {
+        history.start(null);
+        history.processed(message(5));
+        deltas.start(new AskedService(), 5, 0, 0);
     }
 
     private static SequencedMessage message(int sn) {

@@ -12,12 +12,14 @@ import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.loopback.LoopbackBackup;
 import dev.thalweg.loopback.LoopbackIds;
 import dev.thalweg.loopback.LoopbackLink;
 import dev.thalweg.loopback.LoopbackOptions;
 import dev.thalweg.loopback.LoopbackService;
 import dev.thalweg.loopback.LoopbackTimers;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
@@ -113,6 +115,28 @@ final class Rig {
         service.link().create("", tree, box);
         service.settle();
         documentId = box.get();
+    }
+
+    /** Replaces the document by a new one with the same id, to which no client has connected. */
+    void recreate() {
+        Peer creator = detached();
+        RecordedOutcome<String> id = new RecordedOutcome<>();
+        creator.container.attach(Outcome.then(id, created -> {
+            creator.container.dispose();
+            id.succeeded(created);
+        }));
+        service.settle();
+        restore(LoopbackBackup.of(service, id.get()));
+    }
+
+    LoopbackBackup backup() {
+        return LoopbackBackup.of(service, documentId);
+    }
+
+    /** Restores the document. This takes time, so that later messages have other timestamps than the lost ones. */
+    void restore(LoopbackBackup backup) {
+        service.advance(1);
+        backup.restore(service, documentId);
     }
 
     SequencedMessage lastSequenced() {

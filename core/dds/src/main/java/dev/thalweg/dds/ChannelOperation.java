@@ -17,4 +17,14 @@ public interface ChannelOperation {
     default boolean repeatable(boolean sent) {
         return !sent;
     }
+
+    /**
+     * Returns whether replicas accept the operation in a document that was restored to an earlier state. They may not
+     * if it contains a sequence number of the lost history.
+     *
+     * @param sequenceNumber the latest one of the restored document
+     */
+    default boolean repeatableAfterRestore(int sequenceNumber) {
+        return true;
+    }
 }

@@ -256,7 +256,7 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent> {
         return known == null || stamp.time() > known.time();
     }
 
-    private static @Nullable Stamp stamp(HidingMap<OrMapValue> map, String key) {
+    static @Nullable Stamp stamp(HidingMap<OrMapValue> map, String key) {
         return map.value(key) instanceof OrMapValue.Register register ? register.register().stamp() : null;
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.dds.ormap;
 
 import dev.thalweg.crdt.GCounter;
 import dev.thalweg.crdt.HidingMap;
+import dev.thalweg.crdt.Stamp;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -38,6 +39,12 @@ public sealed interface OrMapOperation extends ChannelOperation {
 
     /** Sets the value of a key to the one in the delta, and adds the key if necessary. */
     record Write(String key, HidingMap<OrMapValue> delta) implements OrMapOperation {
+        @Override
+        public boolean repeatableAfterRestore(int sequenceNumber) {
+            Stamp stamp = OrMapKernel.stamp(delta, key);
+            return stamp == null || stamp.time() <= sequenceNumber;
+        }
+
         @Override
         public JsonValue toJson() {
             return start("set", key).put("delta", delta.toJson()).build();

@@ -23,6 +23,7 @@ final class Document implements Grown {
     private final LoopbackTimers timers = new LoopbackTimers();
     private final LoopbackIds ids = new LoopbackIds(7);
     private final LoopbackService service = new LoopbackService(timers, ids);
+    private final Container container;
     private final List<SharedMap> here = new ArrayList<>();
     private final List<SharedMap> there = new ArrayList<>();
 
@@ -34,7 +35,7 @@ final class Document implements Grown {
      */
     Document(int maps, int past) {
         RecordedOutcome<String> id = new RecordedOutcome<>("the creation");
-        Container container = Container.create(services(), SCHEMA);
+        container = Container.create(services(), SCHEMA);
         container.attach(id);
         service.settle();
         RecordedOutcome<Container> other = new RecordedOutcome<>("the other client");
@@ -66,6 +67,16 @@ final class Document implements Grown {
         if (!JsonValue.of(last).equals(value)) {
             throw new IllegalStateException("after " + last + " the other client has " + value);
         }
+    }
+
+    /** Connects or disconnects the client that edits. */
+    void connect(boolean connected) {
+        if (connected) {
+            container.connect();
+        } else {
+            container.disconnect();
+        }
+        service.settle();
     }
 
     private ContainerServices services() {

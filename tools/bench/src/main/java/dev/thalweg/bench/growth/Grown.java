@@ -9,6 +9,11 @@ interface Grown {
      */
     void once(int i);
 
+    /** Returns the number of operations per round, which is higher than the requested one if they form larger units. */
+    default int perRound(int operations) {
+        return operations;
+    }
+
     /**
      * Checks that the other client has the result of the last operation.
      *

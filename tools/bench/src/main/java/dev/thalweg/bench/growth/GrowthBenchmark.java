@@ -41,6 +41,7 @@ public final class GrowthBenchmark implements Callable<Integer> {
         row(table, "set in one of the maps of a container", "channels", maps -> new Document(maps, 0), 1, 30, 1_000);
         row(table, "set in a map of a container", "past operations", past -> new Document(1, past), 0, 10_000,
                 1_000_000);
+        row(table, "set in a map offline, and send it later", "pending edits", Backlog::new, 1_000, 10_000, 100_000);
         if (page != null) {
             Page.replace(page, "growth", "./dev bench growth", table.toString());
         }
@@ -53,12 +54,13 @@ public final class GrowthBenchmark implements Callable<Integer> {
         double[][] micros = new double[sizes.length][rounds];
         for (int round = -3; round < rounds; round++) {
             for (int k = 0; k < sizes.length; k++) {
+                int count = grown[k].perRound(operations);
                 long start = System.nanoTime();
-                for (int i = 0; i < operations; i++) {
+                for (int i = 0; i < count; i++) {
                     grown[k].once(done[k]++);
                 }
                 if (round >= 0) {
-                    micros[k][round] = (System.nanoTime() - start) / 1e3 / operations;
+                    micros[k][round] = (System.nanoTime() - start) / 1e3 / count;
                 }
             }
         }
