@@ -2,6 +2,7 @@ package dev.thalweg.journals;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
@@ -116,6 +117,20 @@ public final class SqlJournal implements BlockingJournal {
                         row.version, row.id);
             }
             return outcomes;
+        });
+    }
+
+    @Override
+    public boolean start(StreamStart start) throws IOException {
+        return inTransaction(open -> {
+            Row row = lock(open, start.stream());
+            if (row.version > 0 || row.snapshotVersion >= 0) {
+                return false;
+            }
+            save(open, new JournalWrite.Save(start.stream(), start.version(), start.snapshot()), row);
+            update(open, "UPDATE thalweg_stream SET truncated = ?, version = ? WHERE id = ?", start.version(),
+                    start.version(), row.id);
+            return true;
         });
     }
 

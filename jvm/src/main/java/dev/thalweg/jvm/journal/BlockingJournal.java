@@ -1,5 +1,6 @@
 package dev.thalweg.jvm.journal;
 
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
@@ -38,6 +39,15 @@ public interface BlockingJournal extends AutoCloseable {
      * @throws IOException if writing failed. It is then unknown which writes took effect
      */
     List<Written> write(List<JournalWrite> group) throws IOException;
+
+    /**
+     * Creates a stream with a snapshot in one durable step, in a time that does not depend on its version. For copies.
+     *
+     * @return false if the stream exists or the journal cannot do this, which is the default; then nothing has changed
+     */
+    default boolean start(StreamStart start) throws IOException {
+        return false;
+    }
 
     /**
      * Returns the number of further threads that may call {@link #read} and {@link #snapshot}, by default 0. They never

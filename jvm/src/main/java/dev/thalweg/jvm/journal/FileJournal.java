@@ -1,6 +1,7 @@
 package dev.thalweg.jvm.journal;
 
 import dev.thalweg.jvm.journal.Frame.Kind;
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
@@ -261,8 +262,34 @@ public final class FileJournal implements BlockingJournal {
             }
             return outcomes;
         } catch (IOException | RuntimeException e) {
-            broken = new IOException("a write failed, open the journal again: " + e.getMessage(), e);
-            throw broken;
+            throw failed(e);
+        }
+    }
+
+    private IOException failed(Exception cause) {
+        IOException failure = new IOException("a write failed, open the journal again: " + cause.getMessage(), cause);
+        broken = failure;
+        return failure;
+    }
+
+    @Override
+    public boolean start(StreamStart start) throws IOException {
+        requireWhole();
+        if (streams.containsKey(start.stream())) {
+            return false;
+        }
+        try {
+            Appender file = new Appender(channel, end);
+            Frame first = new Frame(Kind.START, start.stream(), start.version(), 1, 0);
+            Frame snapshot = new Frame(Kind.SAVE, start.stream(), start.version(), 0, start.snapshot().length);
+            apply(first, file.append(first.with(new byte[0])));
+            apply(snapshot, file.append(snapshot.with(start.snapshot())));
+            var unused = file.finish();
+            channel.force(false);
+            end = file.place();
+            return true;
+        } catch (IOException | RuntimeException e) {
+            throw failed(e);
         }
     }
 

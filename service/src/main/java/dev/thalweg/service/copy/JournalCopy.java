@@ -2,6 +2,7 @@ package dev.thalweg.service.copy;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
@@ -62,19 +63,20 @@ public final class JournalCopy {
             progress.skipped(stream, conflict);
             return;
         }
-        skip(stream, existing.version(), extent.truncated());
-        copyRecords(stream, Math.max(existing.version(), extent.truncated()), extent.version());
-        // Last, so that the target keeps its own snapshot and records until it has everything that replaces them.
-        List<JournalWrite> writes = new ArrayList<>();
-        if (snapshot != null && (known == null || known.version() < snapshot.version()
-                || known instanceof JournalEntry.Damaged && known.version() == snapshot.version())) {
-            writes.add(new JournalWrite.Save(stream, snapshot.version(), bytes(snapshot)));
-        }
-        if (existing.truncated() < extent.truncated()) {
-            writes.add(new JournalWrite.Truncate(stream, extent.truncated()));
-        }
-        if (!writes.isEmpty()) {
-            write(writes);
+        if (snapshot instanceof JournalEntry.Intact intact && intact.version() == extent.truncated()
+                && existing.version() == 0 && target.start(new StreamStart(stream, intact.version(), intact.bytes()))) {
+            copyRecords(stream, extent.truncated(), extent.version());
+        } else {
+            skip(stream, existing.version(), extent.truncated());
+            copyRecords(stream, Math.max(existing.version(), extent.truncated()), extent.version());
+            // Last, so that the target keeps its own snapshot and records until it has everything that replaces them.
+            if (snapshot != null && (known == null || known.version() < snapshot.version()
+                    || known instanceof JournalEntry.Damaged && known.version() == snapshot.version())) {
+                write(new JournalWrite.Save(stream, snapshot.version(), bytes(snapshot)));
+            }
+            if (existing.truncated() < extent.truncated()) {
+                write(new JournalWrite.Truncate(stream, extent.truncated()));
+            }
         }
         if (Streams.isDocument(stream)) {
             progress.copied(stream, extent.version() - existing.version());
@@ -108,7 +110,7 @@ public final class JournalCopy {
     private void skip(String stream, int from, int to) throws IOException {
         for (int version = from; version < to;) {
             int count = Math.min(JournalLimits.MAX_RECORDS, to - version);
-            write(List.of(new JournalWrite.Append(stream, version, Collections.nCopies(count, NOTHING))));
+            write(new JournalWrite.Append(stream, version, Collections.nCopies(count, NOTHING)));
             version += count;
         }
     }
@@ -123,16 +125,14 @@ public final class JournalCopy {
                 }
                 records.add(bytes(record));
             }
-            write(List.of(new JournalWrite.Append(stream, version, records)));
+            write(new JournalWrite.Append(stream, version, records));
             version += records.size();
         }
     }
 
-    private void write(List<JournalWrite> writes) throws IOException {
-        for (BlockingJournal.Written written : target.write(writes)) {
-            if (written.stale() >= 0) {
-                throw new IOException("the target was changed during the copy");
-            }
+    private void write(JournalWrite write) throws IOException {
+        if (target.write(List.of(write)).get(0).stale() >= 0) {
+            throw new IOException("the target was changed during the copy");
         }
     }
 

@@ -7,6 +7,7 @@ import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.SqliteStore;
@@ -141,6 +142,42 @@ class CopyTest {
 
     private static StoreWrite append(DocumentKey key, int number) {
         return new StoreWrite.Append(key, List.of(new LoggedMessage(number, false, "{}")), null, null);
+    }
+
+    @Test
+    void writesNothingForTruncatedRecords() throws Exception {
+        List<String> expected;
+        try (FileJournal source = files(directory.resolve("a"));
+                SqlJournal tables = SqlJournal.sqlite(directory.resolve("b"));
+                FileJournal target = files(directory.resolve("c"))) {
+            assertThat(source.start(new StreamStart("t/s", 1_000_000, new byte[] {9}))).isTrue();
+            source.write(List.of(new JournalWrite.Append("t/s", 1_000_000, List.of(new byte[] {1}))));
+            new JournalCopy(source, tables, new Recorder()).run();
+            new JournalCopy(tables, target, new Recorder()).run();
+            assertThat(tables.start(new StreamStart("t/s", 5, new byte[] {8}))).isFalse();
+            assertThat(target.start(new StreamStart("t/s", 5, new byte[] {8}))).isFalse();
+            expected = contents(source);
+        }
+        assertThat(Files.size(directory.resolve("b"))).isLessThan(100_000);
+        assertThat(Files.size(directory.resolve("c/journal.1"))).isLessThan(1000);
+        try (FileJournal reopened = files(directory.resolve("c"))) {
+            assertThat(contents(reopened)).isEqualTo(expected).hasSize(2);
+        }
+    }
+
+    @Test
+    void neverOverwritesALocalFirstDocumentOfAnotherService() throws Exception {
+        try (FileJournal source = files(directory.resolve("a")); FileJournal target = files(directory.resolve("b"))) {
+            source.write(List.of(new JournalWrite.Append("service-id", 0, List.of(new byte[] {'a'}))));
+            source.start(new StreamStart("t/s", 1000, new byte[] {9}));
+            target.write(List.of(new JournalWrite.Append("service-id", 0, List.of(new byte[] {'b'})),
+                    new JournalWrite.Append("t/s", 0, List.of(new byte[] {1}))));
+            List<String> before = contents(target);
+            Recorder recorder = new Recorder();
+            new JournalCopy(source, target, recorder).run();
+            assertThat(recorder.skipped).containsExactly("t/s: the target has another document with this name");
+            assertThat(contents(target)).isEqualTo(before);
+        }
     }
 
     @Test
