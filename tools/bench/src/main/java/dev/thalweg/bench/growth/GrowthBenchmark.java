@@ -42,6 +42,8 @@ public final class GrowthBenchmark implements Callable<Integer> {
         row(table, "set in a map of a container", "past operations", past -> new Document(1, past), 0, 10_000,
                 1_000_000);
         row(table, "set in a map offline, and send it later", "pending edits", Backlog::new, 1_000, 10_000, 100_000);
+        row(table, "write a formatted line; delete all and undo", "lines", FormattedLines::new, 100, 1_000, 10_000);
+        row(table, "type in a local-first text and synchronize", "openings", Openings::new, 1, 100, 10_000);
         if (page != null) {
             Page.replace(page, "growth", "./dev bench growth", table.toString());
         }
