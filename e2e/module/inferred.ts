@@ -3,6 +3,7 @@ import {
     Codec, InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient, type Container,
 } from "../../web/target/module/thalweg.js";
 import { openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
+import * as full from "../../web/target/module/thalweg-full.js";
 
 const tokenProvider = new InsecureTokenProvider("12345", "Ada");
 const client = new ThalwegClient({ url: "http://localhost:7070", tokenProvider });
@@ -39,4 +40,11 @@ export async function use(signal: AbortSignal): Promise<string | undefined> {
         await openText("minutes", { url: "http://localhost:7070", tokenProvider, store: "notes" });
     await session.close();
     return latest?.time?.toISOString() ?? `${text.length} ${root.size}`;
+}
+
+export async function strings(client: full.ThalwegClient): Promise<string> {
+    const notice = await client.open("notice", { initialObjects: { text: full.SharedString, map: full.SharedMap } });
+    new full.UndoRedoStackManager(notice).track(notice.create(full.SharedString));
+    const found = notice.resolve(notice.initialObjects.text.handle);
+    return found.kind === "structure" && found.object instanceof full.SharedString ? found.object.getText() : "";
 }

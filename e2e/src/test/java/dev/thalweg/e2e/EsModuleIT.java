@@ -32,6 +32,18 @@ class EsModuleIT {
     }
 
     @Test
+    void declarationsOfTheFullModuleMatchExports() throws Exception {
+        assertThat(differences(MODULE.resolveSibling("thalweg-full.js"), MODULE.resolveSibling("thalweg-full.d.ts")))
+                .singleElement().asString().endsWith(" names exported");
+    }
+
+    @Test
+    void onlyTheFullModuleContainsTheString() throws Exception {
+        assertThat(Files.readString(MODULE).contains("types/mergeTree")).isFalse();
+        assertThat(Files.readString(MODULE.resolveSibling("thalweg-full.js")).contains("types/mergeTree")).isTrue();
+    }
+
+    @Test
     void wrongDeclarationsAreDetected() throws Exception {
         Path wrong = Files.createDirectories(TestBrowser.output().resolve("module")).resolve("wrong.d.ts");
         Files.writeString(wrong, Files.readString(DECLARATIONS).replace("undoOperation(): UndoOutcome;",

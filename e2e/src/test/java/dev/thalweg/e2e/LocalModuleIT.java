@@ -69,7 +69,7 @@ class LocalModuleIT {
 
     @Test
     void sourceLinesAreShortEnoughForErrorMessages() throws Exception {
-        for (String file : List.of("local.js", "thalweg.js")) {
+        for (String file : List.of("local.js", "thalweg.js", "thalweg-full.js")) {
             assertThat(Files.readAllLines(MODULE.resolveSibling(file))).as(file)
                     .allMatch(line -> line.length() < 10_000);
         }

@@ -46,6 +46,12 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void stringsInNode() throws Exception {
+        assertThat(run("strings.mjs", "thalweg-full.js")).containsExactly("edit", "intervals", "options", "undo",
+                "small module");
+    }
+
+    @Test
     void textsInAFolder(@TempDir Path folder) throws Exception {
         assertThat(run("stored.mjs", "thalweg-local.js", folder.toString())).containsExactly("offline", "one process",
                 "crash", "other files");

@@ -75,7 +75,7 @@ public final class JsContainer {
     JsContainer recordingEdits() {
         UndoRedoStackManager manager = new UndoRedoStackManager(container);
         for (SharedObject<?, ?> object : container.initialObjects().values()) {
-            Subscription unused = JsUndo.track(manager, object);
+            Subscription unused = Structures.track(manager, object);
         }
         undo = manager;
         return this;

@@ -1,11 +1,5 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.dds.SharedObject;
-import dev.thalweg.dds.cell.SharedCell;
-import dev.thalweg.dds.counter.SharedCounter;
-import dev.thalweg.dds.directory.SharedDirectory;
-import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
@@ -13,7 +7,6 @@ import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -93,29 +86,13 @@ public final class JsUndo {
             throw new IllegalStateException(
                     "the document records the edits of " + channel.getId() + " itself: use its undo() and redo()");
         }
-        Subscription tracked = structure instanceof JsChannel<?> channel ? track(manager, channel.object()) : null;
+        Subscription tracked = structure instanceof JsChannel<?> channel ? Structures.track(manager, channel.object())
+                : null;
         if (tracked == null) {
             throw new IllegalArgumentException(
-                    "maps, directories, cells, counters and OR-maps can be undone, nothing else");
+                    "maps, directories, cells, counters, OR-maps and strings can be undone, nothing else");
         }
         return tracked;
-    }
-
-    /** Starts to record the edits of a data structure, or returns null if they cannot be undone. */
-    static @Nullable Subscription track(UndoRedoStackManager manager, SharedObject<?, ?> object) {
-        if (object instanceof SharedMap map) {
-            return manager.track(map);
-        }
-        if (object instanceof SharedDirectory directory) {
-            return manager.track(directory);
-        }
-        if (object instanceof SharedCell cell) {
-            return manager.track(cell);
-        }
-        if (object instanceof SharedCounter counter) {
-            return manager.track(counter);
-        }
-        return object instanceof SharedOrMap map ? manager.track(map) : null;
     }
 
     private static JSObject describe(UndoOutcome outcome) {

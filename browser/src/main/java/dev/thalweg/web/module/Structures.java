@@ -11,7 +11,6 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.gcounter.SharedGCounter;
 import dev.thalweg.dds.gset.SharedGSet;
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.orset.SharedOrSet;
 import dev.thalweg.dds.pact.PactMap;
@@ -20,35 +19,88 @@ import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
 import dev.thalweg.dds.tasks.TaskManager;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
-/** The data structures of this module: all of them, because bundlers cannot remove unused ones from compiled code. */
+/**
+ * The data structures of a module. Those of {@code thalweg} are in every module, and {@link FullModule} registers more.
+ */
 final class Structures {
-    private static final ChannelType<?>[] ALL = {SharedMap.TYPE, SharedDirectory.TYPE, SharedCell.TYPE,
-        SharedCounter.TYPE, ConsensusRegisterCollection.TYPE, ConsensusQueue.TYPE, TaskManager.TYPE, PactMap.TYPE,
-        SharedClaims.TYPE, SharedPnCounter.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE, SharedTwoPhaseSet.TYPE,
-        SharedOrSet.TYPE, SharedOrMap.TALLY, SharedOrMap.REGISTER};
+    private static final Map<String, Descriptor<?>> BY_URL = new LinkedHashMap<>();
+
+    static {
+        register(SharedMap.TYPE, JsMap::new, UndoRedoStackManager::track);
+        register(SharedDirectory.TYPE, JsSharedDirectory::new, UndoRedoStackManager::track);
+        register(SharedCell.TYPE, JsCell::new, UndoRedoStackManager::track);
+        register(SharedCounter.TYPE, JsCounter::new, UndoRedoStackManager::track);
+        register(ConsensusRegisterCollection.TYPE, JsRegisters::new, null);
+        register(ConsensusQueue.TYPE, JsQueue::new, null);
+        register(TaskManager.TYPE, JsTasks::new, null);
+        register(PactMap.TYPE, JsPacts::new, null);
+        register(SharedClaims.TYPE, JsClaims::new, null);
+        register(SharedPnCounter.TYPE, JsPnCounter::new, null);
+        register(SharedGCounter.TYPE, JsGCounter::new, null);
+        register(SharedGSet.TYPE, JsGSet::new, null);
+        register(SharedTwoPhaseSet.TYPE, JsTwoPhaseSet::new, null);
+        register(SharedOrSet.TYPE, JsOrSet::new, null);
+        register(SharedOrMap.TALLY, JsTallyMap::new, UndoRedoStackManager::track);
+        register(SharedOrMap.REGISTER, JsRegisterMap::new, UndoRedoStackManager::track);
+    }
 
     private Structures() {}
 
+    /** What a module needs to know about a data structure. The functions accept the objects of {@code type}. */
+    private record Descriptor<C extends SharedObject<?, ?>>(ChannelType<C> type,
+            BiFunction<JsContainer, C, JsChannel<?>> wrapper,
+            @Nullable BiFunction<UndoRedoStackManager, C, Subscription> undo) {}
+
+    /**
+     * Adds a data structure, or replaces the one with the same URL, for the documents that are opened from now on.
+     *
+     * @param wrapper creates its JavaScript object
+     * @param undo    starts to record its edits; null if they cannot be undone
+     */
+    static <C extends SharedObject<?, ?>> void register(ChannelType<C> type,
+            BiFunction<JsContainer, C, JsChannel<?>> wrapper,
+            @Nullable BiFunction<UndoRedoStackManager, C, Subscription> undo) {
+        BY_URL.put(type.attributes().type(), new Descriptor<>(type, wrapper, undo));
+    }
+
     /** Returns the registry of their types. */
     static ChannelTypes types() {
-        return ChannelTypes.of(ALL);
+        ChannelType<?>[] types = new ChannelType<?>[BY_URL.size()];
+        int count = 0;
+        for (Descriptor<?> descriptor : BY_URL.values()) {
+            types[count++] = descriptor.type();
+        }
+        return ChannelTypes.of(types);
     }
 
     /** Returns the type that a JavaScript class such as {@code SharedMap} represents. */
     static ChannelType<?> find(JSObject structure) {
-        String url = url(structure);
-        for (ChannelType<?> type : ALL) {
-            if (type.attributes().type().equals(url)) {
-                return type;
-            }
+        return descriptor(url(structure)).type();
+    }
+
+    private static Descriptor<?> descriptor(String url) {
+        Descriptor<?> descriptor = BY_URL.get(url);
+        if (descriptor == null) {
+            throw new IllegalArgumentException("a structure must be one of this module's classes, for example SharedMap,"
+                    + " was " + url + "; for SharedString, import everything from thalweg/full");
         }
-        throw new IllegalArgumentException(
-                "a structure must be one of this module's classes, for example SharedMap, was " + url);
+        return descriptor;
+    }
+
+    /* The URL of an object's type determines its class. */
+    @SuppressWarnings("unchecked")
+    private static Descriptor<SharedObject<?, ?>> descriptor(SharedObject<?, ?> object) {
+        return (Descriptor<SharedObject<?, ?>>) descriptor(object.type().attributes().type());
     }
 
     /** A schema: all data structures, and by key those with typed values. */
@@ -78,54 +130,13 @@ final class Structures {
 
     /** Creates the JavaScript object of a data structure. */
     static JsChannel<?> wrap(JsContainer container, SharedObject<?, ?> object) {
-        if (object instanceof SharedMap map) {
-            return new JsMap(container, map);
-        }
-        if (object instanceof SharedDirectory directory) {
-            return new JsSharedDirectory(container, directory);
-        }
-        if (object instanceof SharedCell cell) {
-            return new JsCell(container, cell);
-        }
-        if (object instanceof SharedCounter counter) {
-            return new JsCounter(container, counter);
-        }
-        if (object instanceof ConsensusRegisterCollection registers) {
-            return new JsRegisters(container, registers);
-        }
-        if (object instanceof ConsensusQueue queue) {
-            return new JsQueue(container, queue);
-        }
-        if (object instanceof TaskManager tasks) {
-            return new JsTasks(container, tasks);
-        }
-        if (object instanceof PactMap pacts) {
-            return new JsPacts(container, pacts);
-        }
-        if (object instanceof SharedClaims claims) {
-            return new JsClaims(container, claims);
-        }
-        if (object instanceof SharedPnCounter counter) {
-            return new JsPnCounter(container, counter);
-        }
-        if (object instanceof SharedGCounter counter) {
-            return new JsGCounter(container, counter);
-        }
-        if (object instanceof SharedGSet set) {
-            return new JsGSet(container, set);
-        }
-        if (object instanceof SharedTwoPhaseSet set) {
-            return new JsTwoPhaseSet(container, set);
-        }
-        if (object instanceof SharedOrSet set) {
-            return new JsOrSet(container, set);
-        }
-        if (object instanceof SharedOrMap map) {
-            return map.mode() == OrMapMode.TALLY
-                    ? new JsTallyMap(container, map)
-                    : new JsRegisterMap(container, map);
-        }
-        throw new IllegalStateException("no class for structure " + object.type().attributes().type());
+        return descriptor(object).wrapper().apply(container, object);
+    }
+
+    /** Starts to record the edits of a data structure, or returns null if they cannot be undone. */
+    static @Nullable Subscription track(UndoRedoStackManager manager, SharedObject<?, ?> object) {
+        BiFunction<UndoRedoStackManager, SharedObject<?, ?>, Subscription> undo = descriptor(object).undo();
+        return undo == null ? null : undo.apply(manager, object);
     }
 
     @JSBody(params = "structure", script = """

@@ -10,7 +10,7 @@ import java.util.Locale;
 /**
  * A browser program and one of its compilation targets: a row of the table of programs.
  *
- * @param group selects programs in builds
+ * @param group the groups, separated by commas, by which builds select it
  * @param mainClass with the {@code main} method
  * @param target JavaScript or WebAssembly
  * @param file the output file, relative to the output folder

@@ -78,8 +78,8 @@ public final class Programs {
         }
     }
 
-    private static boolean selects(String words, String word) {
-        return words.equals("all") || Set.of(words.split(",", -1)).contains(word);
+    private static boolean selects(String words, String row) {
+        return words.equals("all") || Stream.of(row.split(",", -1)).anyMatch(Set.of(words.split(",", -1))::contains);
     }
 
     private void compile(List<BrowserProgram> programs) throws Exception {
@@ -117,6 +117,7 @@ public final class Programs {
         teavm.compile(program, fresh);
         if (program.target() == BrowserProgram.Target.JS) {
             Shrink.shrink(fresh);
+            Files.writeString(fresh, ImportHook.call(Files.readString(fresh)));
         }
         if (!program.runtime().isEmpty()) {
             copy("org/teavm/backend/wasm/wasm-gc-module-runtime.min.js",

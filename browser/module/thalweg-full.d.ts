@@ -1,0 +1,6 @@
+/**
+ * Everything of `thalweg`, and the data structures that are too large for it. A program imports one of the two: their classes
+ * have the same names, but objects of one cannot be passed to the other.
+ */
+export * from "./thalweg.js";
+export * from "./thalweg-string.js";

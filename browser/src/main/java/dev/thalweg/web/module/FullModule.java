@@ -1,0 +1,19 @@
+package dev.thalweg.web.module;
+
+import org.teavm.jso.JSExport;
+import org.teavm.jso.JSExportClasses;
+
+/**
+ * Declares the exports of {@code thalweg-full.js}: those of {@link Module}, and the large data structures. They are
+ * documented in {@code thalweg-full.d.ts}.
+ */
+@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class})
+final class FullModule {
+    private FullModule() {}
+
+    /** Registers the data structures. The build replaces the export of this name by a call. */
+    @JSExport
+    public static void onImport() {
+        JsSharedString.register();
+    }
+}

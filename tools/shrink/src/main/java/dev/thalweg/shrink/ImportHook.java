@@ -1,0 +1,23 @@
+package dev.thalweg.shrink;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces the export {@code onImport} of a module by a call of it. TeaVM runs no code of a program when it is
+ * imported.
+ */
+final class ImportHook {
+    private static final Pattern EXPORT = Pattern
+            .compile("(export\\s*\\{[^}]*?)(?<![\\w$])([\\w$]+)\\s+as\\s+onImport\\b\\s*,?");
+
+    private ImportHook() {}
+
+    /** Returns the changed module, or the same if it has no such export. */
+    static String call(String module) {
+        Matcher export = EXPORT.matcher(module);
+        return export.find()
+                ? module.substring(0, export.end(1)) + module.substring(export.end()) + "\n" + export.group(2) + "();\n"
+                : module;
+    }
+}
