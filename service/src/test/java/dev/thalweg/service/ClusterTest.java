@@ -65,7 +65,7 @@ class ClusterTest {
         }
     }
 
-    /** Needs the jar of a release without encryption. */
+    /** {@code ./dev cluster-upgrade}, with the jar of a release without encryption. */
     @Test
     @EnabledIfSystemProperty(named = "thalweg.cluster.released", matches = ".+")
     void isEncryptedWhenAllNodesHaveBeenUpgradedAndStopped() throws Exception {
