@@ -46,7 +46,8 @@ class MainTest {
             assertThat(copy.awaitExit()).as(copy.log()).isZero();
             assertThat(copy.log()).contains("1 of 1 service documents", "All service documents are equal");
         }
-        try (ServiceProcess service = ServiceProcess.start(login, "--port", "0", "--database", database.url())) {
+        String hosted = database.url().replace("jdbc:postgresql://", "postgres://postgres:secret@");
+        try (ServiceProcess service = ServiceProcess.start(Map.of("THALWEG_DATABASE", hosted), "--port", "0")) {
             CountedDocument.increment(service, 2);
             assertThat(service.process().log()).doesNotContain("secret");
         }
@@ -56,6 +57,9 @@ class MainTest {
             HttpRequest request = HttpRequest.newBuilder(URI.create(service.address() + "api/accounts/tenants"))
                     .header("Authorization", "Bearer " + key.get("THALWEG_ADMINISTRATOR_KEY")).build();
             assertThat(HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+            HttpRequest nul = HttpRequest.newBuilder(request, (name, value) -> true)
+                    .uri(URI.create(request.uri() + "/a%00")).build();
+            assertThat(HttpClient.newHttpClient().send(nul, BodyHandlers.ofString()).statusCode()).isEqualTo(404);
         }
     }
 
@@ -65,6 +69,9 @@ class MainTest {
         ends(2, "--database cannot be combined with --data or --memory", "--database", url, "--memory");
         ends(2, "missing cannot be read", "--database", url, "--database-login", "missing");
         ends(2, "must not contain the password", "--database", url + "?password=secret");
+        ends(2, "must not contain the password", "--database", "postgres://ada:secret@127.0.0.1/none");
+        ends(2, "--cluster-stable-time must be from 1000 to 600000 milliseconds, was 7", "--database", url,
+                "--cluster", "127.0.0.1:7072", "--cluster-stable-time", "7");
         ends(2, "Accounts cannot be combined with --memory", "--registration", "--memory");
         ends(2, "--port must be from 0 to 65535, was 99999", "--port", "99999");
         ends(1, "it has no documents.sqlite", "copy", folder.toString(), url);

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -49,13 +50,18 @@ public final class Database {
     /** The statements of one transaction. */
     public static final class Transaction {
         private final Connection connection;
+        private final boolean sqlite;
 
-        private Transaction(Connection connection) {
+        private Transaction(Connection connection, boolean sqlite) {
             this.connection = connection;
+            this.sqlite = sqlite;
         }
 
         /** Runs a statement and returns the number of changed rows. */
         public int update(String sql, @Nullable Object... values) throws SQLException {
+            if (findsNothing(sql, values)) {
+                return 0;
+            }
             try (PreparedStatement statement = prepare(sql, values)) {
                 return statement.executeUpdate();
             }
@@ -63,6 +69,9 @@ public final class Database {
 
         /** Returns all rows of a query, or of a change with {@code RETURNING}. */
         public <T> List<T> list(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
+            if (findsNothing(sql, values)) {
+                return new ArrayList<>();
+            }
             try (PreparedStatement statement = prepare(sql, values); ResultSet rows = statement.executeQuery()) {
                 List<T> all = new ArrayList<>();
                 while (rows.next()) {
@@ -76,6 +85,12 @@ public final class Database {
         public <T> @Nullable T first(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
             List<T> all = list(row, sql, values);
             return all.isEmpty() ? null : all.get(0);
+        }
+
+        /* PostgreSQL cannot store the character NUL, and even refuses to search for it. */
+        private boolean findsNothing(String sql, @Nullable Object... values) {
+            return !sqlite && (sql.startsWith("SELECT") || sql.startsWith("DELETE"))
+                    && Arrays.stream(values).anyMatch(value -> value instanceof String text && text.indexOf(0) >= 0);
         }
 
         private PreparedStatement prepare(String sql, @Nullable Object... values) throws SQLException {
@@ -96,7 +111,7 @@ public final class Database {
     /** Runs a single statement or several independent ones. */
     public <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
         try (Connection connection = connect()) {
-            return work.run(new Transaction(connection));
+            return work.run(new Transaction(connection, sqlite));
         }
     }
 
@@ -109,7 +124,7 @@ public final class Database {
             connection.setAutoCommit(false);
             boolean complete = false;
             try {
-                T result = work.run(new Transaction(connection));
+                T result = work.run(new Transaction(connection, sqlite));
                 connection.commit();
                 complete = true;
                 return result;
