@@ -9,6 +9,7 @@ import { DirectoryFactory, MapFactory } from "@fluidframework/map/internal";
 import { SharedCounter } from "@fluidframework/counter/internal";
 import { ConsensusQueueFactory, ConsensusResult } from "@fluidframework/ordered-collection/internal";
 import { ConsensusRegisterCollectionFactory, ReadPolicy } from "@fluidframework/register-collection/internal";
+import { SharedString } from "@fluidframework/sequence/internal";
 import { TaskManager } from "@fluidframework/task-manager/internal";
 import { MockFluidDataStoreRuntime, MockObjectStorageService } from "@fluidframework/test-runtime-utils/internal";
 
@@ -232,7 +233,75 @@ const structures = {
     state: (channel) => channel.value,
     listen: (channel, tell) => channel.on("incremented", (amount, value) => tell(["incremented", amount, value])),
   },
+  sharedString: string({}, {}),
+  sharedStringNewSnapshot: string({ newMergeTreeSnapshotFormat: true, mergeTreeSnapshotChunkSize: 20 }, {}),
+  sharedStringObliterate: string(
+    { mergeTreeEnableObliterate: true, mergeTreeEnableObliterateReconnect: true, mergeTreeEnableAnnotateAdjust: true },
+    { obliterate: 10, adjust: 8 }),
+  sharedStringIntervals: string({}, { ivAdd: 15, ivChange: 10, ivProps: 5, ivDel: 4 }),
 };
+
+/** A string with runtime options, and with the weights of the calls that not all strings get. */
+function string(options, more) {
+  const intervals = (channel) => channel.getIntervalCollection("iv");
+  const sorted = (properties) => Object.fromEntries(Object.entries(properties ?? {})
+    .filter(([key]) => key !== "intervalId" && key !== "referenceRangeLabels")
+    .sort(([one], [other]) => (one < other ? -1 : 1)));
+  return {
+    factory: SharedString.getFactory(),
+    options,
+    rollback: 0,
+    profiles: ["plain"],
+    generate(rng, profile, channel) {
+      const length = channel.getLength();
+      const m = length === 0 ? "insert"
+        : rng.weighted({ insert: 40, marker: 4, remove: 18, replace: 6, annotate: 14, ...more });
+      const t = rng.pick(["a", "bc", "def", "g\n", "é🌊"]);
+      const props = { [rng.pick(["b", "n"])]: rng.below(3) };
+      if (m === "insert") return { m, p: rng.below(length + 1), t, ...(rng.chance(20) && { props }) };
+      if (m === "marker") return { m, p: rng.below(length + 1), props };
+      const s = rng.below(length);
+      const e = Math.min(length, s + rng.between(1, 5));
+      if (m === "annotate") return { m, s, e, props: rng.chance(25) ? { b: null } : props };
+      if (!m.startsWith("iv")) return { m, s, e, t };
+      const ids = [...intervals(channel)].map((interval) => interval.getIntervalId()).sort();
+      const adds = m === "ivAdd" || ids.length === 0;
+      return { m: adds ? "ivAdd" : m, id: adds ? "i" + rng.below(1e9) : rng.pick(ids), s, e: e - 1, props };
+    },
+    perform(channel, { m, p, s, e, t, id, props }) {
+      if (m === "insert") channel.insertText(p, t, props);
+      if (m === "marker") channel.insertMarker(p, 1, props);
+      if (m === "remove") channel.removeText(s, e);
+      if (m === "replace") channel.replaceText(s, e, t);
+      if (m === "annotate") channel.annotateRange(s, e, props);
+      if (m === "adjust") channel.annotateAdjustRange(s, e, { n: { delta: t.length, max: 12 } });
+      if (m === "obliterate") channel.obliterateRange(s, e);
+      if (m === "ivAdd") intervals(channel).add({ start: s, end: e, props, id });
+      if (m === "ivChange") intervals(channel).change(id, { start: s, end: e });
+      if (m === "ivProps") intervals(channel).change(id, { props });
+      if (m === "ivDel") intervals(channel).removeIntervalById(id);
+    },
+    state(channel) {
+      const segs = [];
+      channel.walkSegments(({ text, refType, properties }) => {
+        const props = Object.keys(sorted(properties)).length > 0 ? sorted(properties) : undefined;
+        const last = segs.at(-1);
+        if (text === undefined) segs.push({ marker: refType, props });
+        else if (last?.text !== undefined && JSON.stringify(last.props) === JSON.stringify(props)) last.text += text;
+        else segs.push({ text, props });
+        return true;
+      });
+      const iv = more.ivAdd && [...intervals(channel)].map((interval) => ({
+        id: interval.getIntervalId(),
+        s: channel.localReferencePositionToPosition(interval.start),
+        e: channel.localReferencePositionToPosition(interval.end),
+        p: sorted(interval.properties),
+      })).sort((one, other) => (one.id < other.id ? -1 : 1));
+      return { text: channel.getText(), len: channel.getLength(), segs, iv: iv && { iv } };
+    },
+    listen() {},
+  };
+}
 
 /** The state of a client with a queue: how to end the acquisitions that it holds, by number, and their total number. */
 const hands = new WeakMap();
@@ -318,6 +387,7 @@ class Client {
     Object.assign(this, { index, structure, service, batched, seq: 0 });
     this.runtime = new MockFluidDataStoreRuntime({ clientId: "c" + index });
     this.runtime.setMaxListeners(0);
+    Object.assign(this.runtime.options, structure.options);
     this.runtime.deltaManagerInternal.lastSequenceNumber = 0;
     const client = this;
     this.delta = {
@@ -337,8 +407,12 @@ class Client {
   async load(summary, seq) {
     this.seq = seq;
     for (const entry of this.service.log.slice(0, seq)) this.enrol(entry);
+    const objectStorage = new MockObjectStorageService(summary);
+    // The mock lists whole paths, but strings expect the names in the folder.
+    const list = objectStorage.list.bind(objectStorage);
+    objectStorage.list = async (path) => (await list(path)).map((name) => name.split("/").at(-1));
     this.channel = await this.structure.factory.load(this.runtime, "channel",
-      { deltaConnection: this.delta, objectStorage: new MockObjectStorageService(summary) },
+      { deltaConnection: this.delta, objectStorage },
       this.structure.factory.attributes);
     this.structure.listen(this.channel, (event) => this.events.push(event));
   }
@@ -596,7 +670,7 @@ async function record(name, seed) {
     state,
     summary,
   };
-  return { dds: name, seed, batched, options: {}, steps, log: service.log, preNoop, final };
+  return { dds: name, seed, batched, options: structure.options ?? {}, steps, log: service.log, preNoop, final };
 }
 
 /** Replaces every random id in the text by a consecutive number. */

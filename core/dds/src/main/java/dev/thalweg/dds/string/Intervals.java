@@ -3,6 +3,7 @@ package dev.thalweg.dds.string;
 import dev.thalweg.dds.sequence.internal.Anchor;
 import dev.thalweg.dds.sequence.internal.Positions;
 import dev.thalweg.dds.sequence.internal.Properties;
+import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.dds.sequence.internal.View;
 import dev.thalweg.json.JsonObject;
 import java.util.ArrayList;
@@ -31,6 +32,14 @@ final class Intervals {
             return state == null || edit.kind() == IntervalEdit.Kind.DELETE ? null
                     : new State(start == null ? state.start() : start, end == null ? state.end() : end,
                             Properties.set(state.properties(), edit.properties()));
+        }
+
+        Change ownedBy(Stamp stamp) {
+            if (start != null && end != null) {
+                start.anchor().belongTo(stamp);
+                end.anchor().belongTo(stamp);
+            }
+            return this;
         }
 
         void release() {
@@ -120,8 +129,8 @@ final class Intervals {
         return new IntervalEdit.Endpoint(positions.sequencedUnit(end.anchor()), end.side());
     }
 
-    void local(IntervalEdit edit) {
-        entry(edit).pending.add(resolve(edit, null, false));
+    void local(IntervalEdit edit, Stamp stamp) {
+        entry(edit).pending.add(resolve(edit, null, false).ownedBy(stamp));
     }
 
     /**
@@ -153,9 +162,10 @@ final class Intervals {
         removeIfEmpty(edit);
     }
 
-    /** Replaces a pending edit by one for a view and returns it, or returns null if the view has no text. */
+    /** Replaces a pending edit by one for the present state and returns it, or null if that has no text. */
     @Nullable
-    IntervalEdit resubmit(IntervalEdit edit, View view) {
+    IntervalEdit resubmit(IntervalEdit edit, Stamp stamp) {
+        View view = View.before(stamp);
         List<Change> pending = entry(edit).pending;
         int index = entry(edit).take(edit);
         Change change = pending.get(index);
@@ -170,7 +180,7 @@ final class Intervals {
         IntervalEdit moved = new IntervalEdit(edit.kind(), edit.label(), edit.id(),
                 new IntervalEdit.Endpoint(start, change.start().side()),
                 new IntervalEdit.Endpoint(end, change.end().side()), edit.properties());
-        pending.set(index, resolve(moved, view, false)).release();
+        pending.set(index, resolve(moved, view, false).ownedBy(stamp)).release();
         return moved;
     }
 

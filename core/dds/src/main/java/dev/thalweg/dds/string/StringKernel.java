@@ -81,7 +81,7 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
         if (interval != null) {
             SequenceInterval before = shown(interval);
             operation.stamps = List.of(sequence.local(null, operation.reference, null));
-            intervals.local(interval);
+            intervals.local(interval, operation.stamps.get(0));
             SequenceInterval after = shown(interval);
             events.intervalChanged(interval.label(), before, after, true);
             if (operation.revertible != null) {
@@ -203,7 +203,7 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
         }
         IntervalEdit interval = operation.interval;
         if (interval != null) {
-            operation.interval = intervals.resubmit(interval, View.before(operation.stamps.get(0)));
+            operation.interval = intervals.resubmit(interval, operation.stamps.get(0));
             if (operation.interval == null) {
                 SequenceInterval before = shown(interval);
                 intervals.removePending(interval);

@@ -180,6 +180,23 @@ class SharedStringTest {
     }
 
     @Test
+    void resubmittedEditsThatBeginOnARemovedCharacterKeepTheirRange() {
+        start("<->");
+        hers.enable(WriteOption.OBLITERATE);
+        StablePosition caret = hers.createPosition(2, Side.AFTER);
+        hers.insertText(2, "1234");
+        String id = hers.getIntervalCollection("c").add(1, 5, JsonObject.EMPTY);
+        hers.obliterateRange(1, 3);
+        his.removeText(1, 2);
+        ben.sequence(1);
+        ada.reconnect();
+        assertSettlesAs("<234>");
+        assertThat(his.getIntervalCollection("c").getIntervalById(id))
+                .isEqualTo(new SequenceInterval(id, 1, Side.BEFORE, 3, Side.BEFORE, JsonObject.EMPTY));
+        assertThat(caret.position()).isEqualTo(1);
+    }
+
+    @Test
     void aLateClientKnowsWhereAnInsertionStandsAmongRemovedText() {
         start("<->");
         Client slow = network.join();

@@ -21,6 +21,9 @@ public final class Anchor {
     final boolean slides;
     /** Whether it moves to the copy of its unit when a removal is reverted. */
     boolean followsCopies;
+    /** The pending edit of which it is an end. */
+    @Nullable
+    Stamp owner;
     @Nullable
     Run run;
     int offset = NOWHERE;
@@ -28,6 +31,11 @@ public final class Anchor {
     Anchor(boolean forward, boolean slides) {
         this.forward = forward;
         this.slides = slides;
+    }
+
+    /** Makes the anchor an end of a pending edit, so that it keeps its place while older edits are resubmitted. */
+    public void belongTo(Stamp pending) {
+        owner = pending;
     }
 
     /** Removes the anchor from the sequence. */

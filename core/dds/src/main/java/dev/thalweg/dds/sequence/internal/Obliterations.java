@@ -37,6 +37,8 @@ final class Obliterations {
     /** Sets the range of a stamp. */
     void put(Stamp stamp, boolean isSequenced, Anchor first, Anchor last, int exactBefore) {
         remove(stamp);
+        first.belongTo(stamp);
+        last.belongTo(stamp);
         stamp.range = new Range(stamp, first, last, exactBefore);
         (isSequenced ? sequenced : pending).add(stamp.range);
     }

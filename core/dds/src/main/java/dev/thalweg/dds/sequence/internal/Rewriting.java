@@ -81,10 +81,30 @@ final class Rewriting {
             run = RunTree.adjacent(run, false);
         }
         for (int i = stamp.size(); i < runs.size(); i++) {
+            if (runs.get(i).insertion.order < stamp.order) {
+                leave(tree, runs.get(i), stamp);
+            }
+        }
+        for (int i = stamp.size(); i < runs.size(); i++) {
             Run moved = runs.get(i);
             if (moved.insertion.order >= stamp.order) {
                 tree.remove(moved);
                 tree.insertAfter(left, moved, moved.insertion);
+            }
+        }
+    }
+
+    /* Moves anchors on from a tombstone while it still stands where it stood when they were created. */
+    private static void leave(RunTree tree, Run tombstone, Stamp insertion) {
+        for (Anchor anchor : tombstone.takeAnchors()) {
+            Stamp owner = anchor.owner;
+            if (owner != null && owner.pending() && owner.order > insertion.order) {
+                View view = View.before(owner);
+                anchor.moveOn(tree.find(RunTree.before(tombstone, view) - (anchor.forward ? 0 : 1), view));
+            } else if (anchor.followsCopies && tombstone.removedByOthers) {
+                anchor.moveOn(RunTree.nearest(tombstone, Item.SHOWN, anchor.forward));
+            } else {
+                anchor.attach(tombstone, anchor.offset);
             }
         }
     }
