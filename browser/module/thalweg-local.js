@@ -49,7 +49,9 @@ async function lockFolder(fs, { rmSync }, path, folder) {
     await fs.mkdir(folder, { recursive: true });
     const own = `lock.${process.pid}.${Math.random().toString(36).slice(2)}`;
     const lock = path.join(folder, own);
-    await fs.writeFile(lock, JSON.stringify(await describeProcess(fs, process.pid)), { flag: "wx" });
+    await fs.writeFile(lock, JSON.stringify(await describeProcess(fs, process.pid)), { flag: "wx" })
+        // On a full disk, the file may stay empty. The heartbeat then shows that it is held.
+        .catch((error) => fs.stat(lock).catch(() => Promise.reject(error)));
     const remove = () => rmSync(lock, { force: true });
     for (const name of await fs.readdir(folder)) {
         const other = path.join(folder, name);

@@ -16,6 +16,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,6 +152,20 @@ class TextStoreTest {
         assertThat(folder).isEmptyDirectory();
         assertThatThrownBy(() -> get(get(client.openText("list")).stored())).cause()
                 .isInstanceOf(IllegalStateException.class).hasMessageContaining("without a store");
+    }
+
+    @Test
+    void aDeletedTextCanBeReadAndItsSuccessorOpened() throws Exception {
+        write("To be erased.", true);
+        get(server.deleteLocalFirst(new DocumentKey("tinylicious", "list")));
+        ThalwegClient client = client();
+        SharedDocument<RichText> deleted = get(client.openText("list", folder));
+        assertFails(deleted.closed(), 410);
+        assertThat(deleted.<String>read(RichText::text)).isEqualTo("To be erased.");
+        SharedDocument<RichText> successor = get(client.openText("list", folder));
+        append(successor, "New.");
+        get(successor.synced());
+        assertThat(atService("list")).isEqualTo("New.");
     }
 
     /* Writes a text as release d129ae21 did. */

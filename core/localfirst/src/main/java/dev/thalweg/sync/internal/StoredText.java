@@ -104,7 +104,7 @@ public final class StoredText implements DeviceStore.Open {
         document = newReplica(store.ids);
         log = new DocumentLog(store.journal, DeviceStore.LOG + key, store.ids, this::damaged);
         unassigned = new UnassignedText(store, url, this::damaged);
-        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key);
+        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key, this::damaged);
     }
 
     /** Returns an empty text with a new replica name. After damage, all events of a store may have to wait. */

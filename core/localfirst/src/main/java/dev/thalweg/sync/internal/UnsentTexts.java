@@ -7,19 +7,22 @@ import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.internal.DocumentLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Plain texts that can never be sent as edits, which a store keeps until the application discards them. */
 final class UnsentTexts {
     private final Journal journal;
     private final String stream;
+    private final Consumer<String> damage;
     private final List<String> texts = new ArrayList<>();
     private final List<String> unwritten = new ArrayList<>();
     /* The last record that is in the list. */
     private int version;
 
-    UnsentTexts(Journal journal, String stream) {
+    UnsentTexts(Journal journal, String stream, Consumer<String> damage) {
         this.journal = journal;
         this.stream = stream;
+        this.damage = damage;
     }
 
     /** Returns the texts, oldest first. */
@@ -45,6 +48,8 @@ final class UnsentTexts {
                 version = entry.version();
                 if (entry instanceof JournalEntry.Intact intact) {
                     addNew(Utf8.decode(intact.bytes()));
+                } else {
+                    damage.accept("record " + version + " of " + stream + " is damaged");
                 }
             }
             outcome.succeeded(true);

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class DocumentLog {
     private static final int PAGE = 256;
     private static final int MIN_RECORDS = 256;
+    private static final int SNAPSHOT_RATIO = 4;
     private static final int ID_LENGTH = 8;
 
     private final Journal journal;
@@ -180,11 +181,11 @@ public final class DocumentLog {
     }
 
     /**
-     * Returns whether it is time to {@link #compact}. That is not before the records are as large as the snapshot, so
-     * that the average cost of a record does not grow with the document.
+     * Returns whether it is time to {@link #compact}. That is not before the records are much larger than the snapshot,
+     * so that the average cost of a record does not grow with the document.
      */
     public boolean needsCompaction() {
-        return damaged || (records >= MIN_RECORDS && recordBytes >= snapshotBytes);
+        return damaged || (records >= MIN_RECORDS && recordBytes >= SNAPSHOT_RATIO * snapshotBytes);
     }
 
     /**
