@@ -26,7 +26,8 @@ services:
     secrets: [database-password]
     volumes: ["database:/var/lib/postgresql/data"]
     healthcheck:
-      test: ["CMD", "pg_isready", "-U", "thalweg"]
+      # Over TCP, because the server that initializes the database listens only on a Unix socket.
+      test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "thalweg"]
       interval: 5s
     restart: always
 volumes:

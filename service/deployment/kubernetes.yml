@@ -14,6 +14,13 @@ spec:
     spec:
       # More than the drain time, so that accepted operations are completed.
       terminationGracePeriodSeconds: 120
+      # Otherwise Kubernetes sets variables such as THALWEG_PORT, which the service would read as settings.
+      enableServiceLinks: false
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: thalweg}}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -36,6 +43,9 @@ spec:
             - {name: THALWEG_DATABASE_USER_FILE, value: /secrets/database-user}
             - {name: THALWEG_DATABASE_PASSWORD_FILE, value: /secrets/database-password}
             - {name: THALWEG_ADMINISTRATOR_KEY_FILE, value: /secrets/administrator-key}
+            - {name: THALWEG_PUBLIC_URL, value: "https://docs.example.org"}
+            # The ingress controller. Without this, all users share one limit of failed logins.
+            - {name: THALWEG_PROXIES, value: "1"}
             - {name: THALWEG_LOG_FORMAT, value: json}
             - {name: THALWEG_DRAIN_TIME, value: "20"}
           startupProbe:
@@ -49,8 +59,8 @@ spec:
           livenessProbe:
             httpGet: {path: /live, port: metrics}
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            requests: {cpu: 500m, memory: 2Gi}
+            limits: {memory: 2Gi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -71,8 +81,19 @@ metadata:
   name: thalweg
 spec:
   selector: {app: thalweg}
+  # Clients that poll must always reach the same node.
+  sessionAffinity: ClientIP
   ports:
     - {name: http, port: 80, targetPort: http}
+---
+# Only a majority of the nodes continues.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: thalweg
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: thalweg}}
 ---
 # Only the nodes can connect to each other's port for the cluster.
 apiVersion: networking.k8s.io/v1

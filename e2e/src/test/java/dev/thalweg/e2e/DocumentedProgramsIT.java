@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentedProgramsIT {
     private static final Path MODULE = Path.of(System.getProperty("thalweg.root"), "web", "target", "module");
     /** Programs that do not end by themselves. The other tests run them. */
-    private static final Set<String> INTERACTIVE = Set.of("java.md", "javascript.md", "operations.md",
+    private static final Set<String> INTERACTIVE = Set.of("java.md", "javascript.md", "tokens.md",
             "webhooks.md");
     private static final String NEXT = "next program: ";
 
@@ -163,7 +163,7 @@ class DocumentedProgramsIT {
     @Test
     void theTokenServerSignsValidTokens() throws Exception {
         int port = ChildProcess.freePort();
-        DocumentedProgram tokens = programOf("java", "operations.md");
+        DocumentedProgram tokens = programOf("java", "tokens.md");
         compile(List.of(new DocumentedProgram(tokens.page(), "java", tokens.text().replace("8080", port + ""))));
         try (ChildProcess process = ProcessCommand.java(List.of("-cp", classPath(), "Tokens")).start();
                 HttpClient http = HttpClient.newHttpClient()) {

@@ -66,6 +66,8 @@ class MonitoringTest {
             String metrics = get(port, "/metrics");
             assertThat(metrics).contains("\nthalweg_documents 1.0\n", "{reason=\"signature\"}")
                     .containsPattern("\nthalweg_operations_total [1-9]").containsPattern("\nthalweg_clients [1-9]");
+            assertThat(metrics.lines().filter(line -> line.startsWith("# TYPE thalweg_"))).isNotEmpty().allSatisfy(
+                    type -> assertThat(metrics).containsPattern("# HELP " + type.split(" ", -1)[2] + " [A-Z0-9]"));
             Set<String> existing = names(metrics);
             // Exist after the first garbage collection.
             existing.addAll(Set.of("jvm_gc_pause_seconds", "jvm_gc_pause_seconds_sum"));

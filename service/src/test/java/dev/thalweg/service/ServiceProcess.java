@@ -31,12 +31,16 @@ public record ServiceProcess(ChildProcess process, String address) implements Au
 
     /** Returns the command that starts the program. */
     static ProcessCommand command(Map<String, String> environment, String... arguments) {
-        List<String> all = new ArrayList<>(List.of("--enable-native-access=ALL-UNNAMED", "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider", "-cp",
-                System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> all = new ArrayList<>(javaArguments());
         all.addAll(List.of(arguments));
         return ProcessCommand.java(all).environment(environment);
+    }
+
+    /** Returns the arguments of {@code java} that start the program. */
+    static List<String> javaArguments() {
+        return List.of("--enable-native-access=ALL-UNNAMED", "-Xmx256m", "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider", "-cp",
+                System.getProperty("java.class.path"), Main.class.getName());
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.service.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +51,7 @@ class SettingsPageTest {
         all.put("data", List.of("thalweg-data", "a service without settings keeps its documents"));
         all.put("memory", List.of("off", "the same"));
         all.put("tenant", List.of("tinylicious:12345", "Fluid's development clients use it"));
+        all.put("no-development-tenant", List.of("off", "first programs need no configuration"));
         all.put("pages", List.of("built in", "the jar needs no other files"));
         all.put("origin", List.of("every web site", "demos can be embedded"));
         all.put("metrics", List.of("127.0.0.1:7071", "metrics are not public"));
@@ -109,12 +109,7 @@ class SettingsPageTest {
                         + " no defaults and are\nnever printed.\n\n| setting | meaning |\n| --- | --- |\n");
         Settings.SECRETS.forEach((name, meaning) -> page.append("| `").append(name).append("` | ").append(meaning)
                 .append(" |\n"));
-        page.append("\n## Limits\n\n[Limits](limits.md) describes what clients observe at each of them."
-                + " Without a unit, times are milliseconds and sizes are bytes.\n\n| setting | default | reason for the default |\n| --- | --- | --- |\n");
-        for (String limit : limits) {
-            List<String> cells = new ArrayList<>(List.of(limit.split(" \\| ")));
-            page.append(String.join(" | ", cells.subList(0, 3))).append(" |\n");
-        }
+        page.append("\n## Limits\n\nEach of the [limits](limits.md) is a setting as well.\n");
         return page.toString();
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Ephemeral values of the connected clients, such as cursors and selections. Each attendee has its own values, which
  * only it can set and all others can read. They are sent as signals, not sequenced or stored.
  *
- * <p>The concepts are those of Fluid's Presence, but the protocol is different (see {@code docs/presence.md}).
+ * <p>The concepts are those of Fluid's Presence, but the protocol is different (see {@code docs/specifications/presence.md}).
  */
 /*
  * Each value has a revision number, so that duplicate and reordered signals have no effect. A client that connects

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a presence signal. {@code docs/presence.md} describes the format. */
+/** The content of a presence signal. {@code docs/specifications/presence.md} describes the format. */
 record PresenceMessage(Kind kind, String attendeeId, List<Value> values) {
     static final String TYPE = "thalweg/presence";
     private static final int MAX_NAME = 256;

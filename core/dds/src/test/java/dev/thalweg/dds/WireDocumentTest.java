@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Tests the examples in docs/wire.md: the documented operations of a DDS must produce the documented summary. */
+/** Tests the examples in docs/specifications/wire.md: the documented operations of a DDS must produce the documented summary. */
 class WireDocumentTest {
     private static final List<ChannelType<?>> TYPES = List.of(SharedPnCounter.TYPE, SharedOrMap.TALLY,
             SharedOrMap.REGISTER, SharedClaims.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE, SharedTwoPhaseSet.TYPE,
@@ -78,9 +78,9 @@ class WireDocumentTest {
 
     private static Path page() {
         Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("docs/wire.md"))) {
+        while (!Files.exists(folder.resolve("docs/specifications/wire.md"))) {
             folder = folder.getParent();
         }
-        return folder.resolve("docs/wire.md");
+        return folder.resolve("docs/specifications/wire.md");
     }
 }

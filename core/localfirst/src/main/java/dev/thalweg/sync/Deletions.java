@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of the deleted documents that had the name of a stream, by which a hub recognizes their replicas.
- * {@code docs/sync-api.md} specifies them.
+ * {@code docs/specifications/sync-api.md} specifies them.
  */
 final class Deletions {
     private static final int PAGE = 100;

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Computes the digests with which two replicas find out whether they have the same events under the same ids.
- * {@code docs/sync-api.md} specifies them. They detect accidents, not forgeries.
+ * {@code docs/specifications/sync-api.md} specifies them. They detect accidents, not forgeries.
  */
 /*
  * A digest is the sum of the hashes of single events. So it depends neither on the order in which a replica received them

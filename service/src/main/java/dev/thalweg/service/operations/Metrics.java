@@ -36,7 +36,7 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
     private static final Duration[] BUCKETS = {ms(1), ms(2), ms(5), ms(10), ms(20), ms(50), ms(100), ms(200), ms(500),
         ms(1000), ms(2000), ms(5000), ms(15_000)};
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = newRegistry();
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final Counter operations = registry.counter("thalweg.operations");
     private final Timer latency = histogram("thalweg.broadcast.latency");
@@ -59,6 +59,12 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         Gauge.builder("thalweg.webhook.waiting", waiting, AtomicLong::get).register(registry);
+    }
+
+    private static PrometheusMeterRegistry newRegistry() {
+        PrometheusMeterRegistry created = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        created.config().meterFilter(new HelpTexts());
+        return created;
     }
 
     private static Duration ms(long millis) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.thalweg.service.InstalledProgram;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.File;
@@ -30,15 +31,6 @@ class PgBouncerTest {
     @TempDir
     Path folder;
 
-    private static String program() {
-        Optional<Path> found = Stream.of((System.getenv("PATH") + File.pathSeparator + "/usr/sbin")
-                .split(File.pathSeparator)).map(each -> Path.of(each, "pgbouncer")).filter(Files::isExecutable)
-                .findFirst();
-        assumeTrue(found.isPresent() || System.getenv("REQUIRE_PGBOUNCER") != null,
-                "PgBouncer is not installed (apt-get install pgbouncer)");
-        return found.orElseThrow(() -> new AssertionError("PgBouncer is not installed")).toString();
-    }
-
     private ChildProcess start(String program, String mode, PostgresSettings server, int port) throws Exception {
         URI address = URI.create(server.url().substring("jdbc:".length()));
         Path settings = Files.writeString(folder.resolve("pgbouncer.ini"), """
@@ -62,7 +54,7 @@ class PgBouncerTest {
     @ParameterizedTest
     @ValueSource(strings = {"session", "transaction"})
     void storesEverythingSynchronouslyAndLeavesTheSessionsUnchanged(String mode) throws Exception {
-        String program = program();
+        String program = InstalledProgram.find("pgbouncer");
         PostgresSettings direct = TestDatabase.create();
         int port = ChildProcess.freePort();
         PostgresSettings pooled = TestDatabase.settings(port, "app");

@@ -91,6 +91,9 @@ public final class ServiceCommand {
     @Mixin
     private ClusterArguments cluster = new ClusterArguments();
 
+    @Option(names = "--no-development-tenant", description = "Does not serve the development tenant, whose key is public, even if no other tenant is configured.")
+    private boolean noDevelopmentTenant;
+
     @Option(names = "--levee-responses", description = "Responds to GET /deltas with a Bearer token as Levee does, with an object instead of an array, for scripts that were written for Levee.")
     private boolean leveeResponses;
 
@@ -163,7 +166,7 @@ public final class ServiceCommand {
                 throw new IllegalArgumentException("Accounts cannot be combined with --memory");
             }
             users = configured || console.enabled() && !options.memory() ? accounts.options(environment) : null;
-            if (configured) {
+            if (configured || noDevelopmentTenant) {
                 options.withoutDevelopmentTenant();
             }
             settings = options.settings(

@@ -22,7 +22,7 @@ import dev.thalweg.testkit.schema.JsonType.Member;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The requests and messages of local-first documents; {@code docs/sync-api.md} describes them. */
+/** The requests and messages of local-first documents; {@code docs/specifications/sync-api.md} describes them. */
 final class SyncMessages {
     private static final JsonType TRUE = new Constant(JsonValue.of(true));
     private static final JsonType IDS = ref("EventId").list();
