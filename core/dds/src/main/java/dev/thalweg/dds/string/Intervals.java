@@ -166,9 +166,8 @@ final class Intervals {
     @Nullable
     IntervalEdit resubmit(IntervalEdit edit, Stamp stamp) {
         View view = View.before(stamp);
-        List<Change> pending = entry(edit).pending;
-        int index = entry(edit).take(edit);
-        Change change = pending.get(index);
+        Entry entry = entry(edit);
+        Change change = entry.pending.get(entry.take(edit));
         if (change.start() == null || change.end() == null) {
             return edit;
         }
@@ -180,8 +179,14 @@ final class Intervals {
         IntervalEdit moved = new IntervalEdit(edit.kind(), edit.label(), edit.id(),
                 new IntervalEdit.Endpoint(start, change.start().side()),
                 new IntervalEdit.Endpoint(end, change.end().side()), edit.properties());
-        pending.set(index, resolve(moved, view, false).ownedBy(stamp)).release();
+        replace(edit, moved, stamp);
         return moved;
+    }
+
+    /** Replaces a pending edit by one whose positions refer to the present state. */
+    void replace(IntervalEdit edit, IntervalEdit other, Stamp stamp) {
+        Entry entry = entry(edit);
+        entry.pending.set(entry.take(edit), resolve(other, View.before(stamp), false).ownedBy(stamp)).release();
     }
 
     private Change resolve(IntervalEdit edit, @Nullable View view, boolean slides) {

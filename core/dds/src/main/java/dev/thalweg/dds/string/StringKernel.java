@@ -206,10 +206,16 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
             operation.interval = intervals.resubmit(interval, operation.stamps.get(0));
             if (operation.interval == null) {
                 SequenceInterval before = shown(interval);
-                intervals.removePending(interval);
-                sequence.abandon(operation.stamps.get(0));
+                if (before != null && interval.kind() == IntervalEdit.Kind.ADD) {
+                    // Fluid's clients delete an interval that they cannot add.
+                    operation.interval = IntervalEdit.delete(interval.label(), before);
+                    intervals.replace(interval, operation.interval, operation.stamps.get(0));
+                } else {
+                    intervals.removePending(interval);
+                    sequence.abandon(operation.stamps.get(0));
+                }
                 events.intervalChanged(interval.label(), before, shown(interval), false);
-                return null;
+                return operation.interval == null ? null : operation;
             }
         }
         return operation;

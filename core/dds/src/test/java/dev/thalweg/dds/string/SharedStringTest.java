@@ -197,6 +197,21 @@ class SharedStringTest {
     }
 
     @Test
+    void anIntervalWithoutTextLeftIsDeletedInsteadOfResubmitted() {
+        start("gone");
+        hers.getIntervalCollection("c").add(1, 2, JsonObject.EMPTY);
+        his.removeText(0, 4);
+        ben.sequence(1);
+        List<StringEvent> events = new ArrayList<>();
+        hers.subscribe(events::add);
+        ada.reconnect();
+        assertSettlesAs("");
+        assertThat(hers.getIntervalCollectionLabels()).isEmpty();
+        assertThat(ada.sent.getLast()).contains("\"delete\"");
+        assertThat(((StringEvent.IntervalChanged) events.getLast()).interval()).isNull();
+    }
+
+    @Test
     void aLateClientKnowsWhereAnInsertionStandsAmongRemovedText() {
         start("<->");
         Client slow = network.join();
