@@ -28,6 +28,7 @@ const CHARTS = {
     table: ["structures", 0],
     values: /µs each/,
   },
+  string: { title: "SharedString", unit: "milliseconds", better: "Less", table: ["string", 0], values: /, ms$/ },
   catchup: {
     title: "Loading a document",
     unit: "milliseconds",

@@ -1,27 +1,38 @@
 // Performs the workloads of ./dev bench structures with Fluid's structures.
 //
-//   node bench.mjs OPERATIONS
+//   node --expose-gc bench.mjs OPERATIONS HISTORY
 //
 // For each line, the name of a workload, it performs one round and prints the duration in ms and the final state as
-// JSON. It uses the mock runtime of Fluid's own tests: a sequencer and two clients without a network.
+// JSON. For the line "release", it prints the bytes of memory that the rounds so far have kept.
+// It uses the mock runtime of Fluid's own tests: a sequencer and clients without a network.
 // StructuresBenchmark uses the same random numbers, and the final states must be equal.
 
+import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { DirectoryFactory, MapFactory } from "@fluidframework/map/internal";
 import { ConsensusQueueFactory, ConsensusResult } from "@fluidframework/ordered-collection/internal";
 import { ConsensusRegisterCollectionFactory } from "@fluidframework/register-collection/internal";
+import { SharedString } from "@fluidframework/sequence/internal";
 import {
   MockContainerRuntimeFactory, MockFluidDataStoreRuntime, MockStorage,
 } from "@fluidframework/test-runtime-utils/internal";
 
 const operations = Number(process.argv[2]);
+const history = JSON.parse(readFileSync(process.argv[3], "utf8"));
 const KEYS = 1000;
 const NAMES = ["a", "b", "c", "d"];
 
-function pair(factory) {
+function newRuntime(options) {
+  const runtime = new MockFluidDataStoreRuntime(options);
+  // With this summary format, a string does not rewrite and keep the operations of the collaboration window.
+  runtime.options.newMergeTreeSnapshotFormat = true;
+  return runtime;
+}
+
+function connect(factory, count = 2) {
   const service = new MockContainerRuntimeFactory();
-  const channels = ["one", "two"].map((clientId) => {
-    const runtime = new MockFluidDataStoreRuntime({ clientId });
+  const channels = ["one", "two", "three", "four"].slice(0, count).map((clientId) => {
+    const runtime = newRuntime({ clientId });
     service.createContainerRuntime(runtime);
     const channel = factory.create(runtime, "channel");
     channel.connect({ deltaConnection: runtime.createDeltaConnection(), objectStorage: new MockStorage() });
@@ -40,7 +51,83 @@ function chance(seed) {
   };
 }
 
+// The length, and a hash of the characters and their property "style".
+function digest(string) {
+  let hash = 0;
+  string.walkSegments(({ text, properties }) => {
+    for (let i = 0; i < text.length; i++) hash = (hash * 31 + text.charCodeAt(i) + (properties?.style ?? 0)) | 0;
+    return true;
+  });
+  return `${string.getLength()} ${hash}`;
+}
+
+// Returns the storage of a summary with 20,000 segments of 50 characters. Its blobs are encoded in advance.
+async function largeSummary() {
+  const string = SharedString.getFactory().create(newRuntime(), "channel");
+  for (let i = 0; i < 20_000; i++) {
+    const text = `${100_000 + i} lines of a long text, each with its style.\n`;
+    string.insertText(string.getLength(), text, i % 2 === 0 ? undefined : { style: i % 10 });
+  }
+  const { summary } = string.getAttachSummary();
+  const blobs = new Map(Object.entries(summary.tree.content.tree)
+    .map(([name, { content }]) => [`content/${name}`, new TextEncoder().encode(content).buffer]));
+  return { readBlob: async (path) => blobs.get(path), contains: async (path) => blobs.has(path),
+    list: async () => Object.keys(summary.tree.content.tree) };
+}
+let stored;
+
 const workloads = {
+  typing: {
+    factory: SharedString.getFactory(),
+    run({ service, channels: [string] }) {
+      for (const [position, removed, text] of history) {
+        if (removed > 0) string.removeText(position, position + removed);
+        if (text !== "") string.insertText(position, text);
+        service.processAllMessages();
+      }
+    },
+    end: digest,
+  },
+  writers: {
+    factory: SharedString.getFactory(),
+    clients: 4,
+    run({ service, channels }) {
+      const below = chance(17);
+      const cursors = [0, 0, 0, 0];
+      for (let i = 0; i < operations; i++) {
+        const string = channels[i % 4];
+        const length = string.getLength();
+        const what = below(100);
+        const at = what < 5 ? below(length + 1) : Math.min(cursors[i % 4], length);
+        if (what < 80 || at < 5) {
+          string.insertText(at, String.fromCharCode(97 + (i % 26)));
+          cursors[i % 4] = at + 1;
+        } else if (what < 95) {
+          string.removeText(at - 1, at);
+          cursors[i % 4] = at - 1;
+        } else {
+          string.annotateRange(at - 5, at, { style: 1 + below(3) });
+        }
+        if (i % 20 === 19) service.processAllMessages();
+      }
+      service.processAllMessages();
+    },
+    end: digest,
+  },
+  loading: {
+    async prepare() {
+      stored ??= await largeSummary();
+      return { runtime: newRuntime(), channels: [] };
+    },
+    async run({ runtime, channels }) {
+      const factory = SharedString.getFactory();
+      new MockContainerRuntimeFactory().createContainerRuntime(runtime);
+      const services = { deltaConnection: runtime.createDeltaConnection(), objectStorage: stored };
+      channels.push(await factory.load(runtime, "channel", services, factory.attributes));
+      if (channels[0].getText().length !== channels[0].getLength()) throw new Error("the text is incomplete");
+    },
+    end: digest,
+  },
   map: {
     factory: new MapFactory(),
     run({ service, channels: [map] }) {
@@ -102,13 +189,32 @@ const workloads = {
   },
 };
 
-for await (const name of createInterface({ input: process.stdin })) {
+function used() {
+  for (let i = 0; i < 4; i++) globalThis.gc();
+  const { heapUsed, external } = process.memoryUsage();
+  return heapUsed + external;
+}
+
+const kept = [];
+
+async function round(name) {
   const workload = workloads[name];
-  const world = pair(workload.factory);
+  const world = (await workload.prepare?.()) ?? connect(workload.factory, workload.clients);
+  kept.push(world);
   const start = performance.now();
   await workload.run(world);
   const millis = performance.now() - start;
-  const [end, other] = world.channels.map(workload.end);
-  if (end !== other) throw new Error(`${name}: the clients differ: ${end} and ${other}`);
-  console.log(JSON.stringify({ millis, end }));
+  const ends = new Set(world.channels.map(workload.end));
+  if (ends.size > 1) throw new Error(`${name}: the clients differ: ${[...ends].join(" and ")}`);
+  return { millis, end: [...ends][0] };
+}
+
+function release() {
+  const before = used();
+  kept.length = 0;
+  return { bytes: before - used() };
+}
+
+for await (const name of createInterface({ input: process.stdin })) {
+  console.log(JSON.stringify(name === "release" ? release() : await round(name)));
 }

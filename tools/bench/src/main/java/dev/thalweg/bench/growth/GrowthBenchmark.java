@@ -38,6 +38,7 @@ public final class GrowthBenchmark implements Callable<Integer> {
         for (Keys.Kind kind : Keys.ALL) {
             row(table, kind.name(), "keys", kind.ofSize(), 10, 1_000, 100_000);
         }
+        row(table, "edit at a random position of a SharedString", "characters", Text::new, 10_000, 300_000, 10_000_000);
         row(table, "set in one of the maps of a container", "channels", maps -> new Document(maps, 0), 1, 30, 1_000);
         row(table, "set in a map of a container", "past operations", past -> new Document(1, past), 0, 10_000,
                 1_000_000);

@@ -10,7 +10,7 @@ import dev.thalweg.dds.orset.SharedOrSet;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.testkit.workload.Pair;
+import dev.thalweg.testkit.workload.Clients;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -44,12 +44,12 @@ final class Keys<C extends SharedObject<?, ?>> implements Grown {
             kind("OR-map of tallies", SharedOrMap.TALLY, (map, key, value) -> map.increment(key, 1)),
             kind("OR-set", SharedOrSet.TYPE, (set, key, value) -> set.add(key)));
 
-    private final Pair<C> pair;
+    private final Clients<C> clients;
     private final Write<C> write;
     private final int size;
 
     private Keys(ChannelType<C> type, Write<C> write, int size) {
-        this.pair = new Pair<>(type);
+        this.clients = new Clients<>(type);
         this.write = write;
         this.size = size;
         for (int i = 0; i < size; i++) {
@@ -64,14 +64,14 @@ final class Keys<C extends SharedObject<?, ?>> implements Grown {
     @Override
     public void once(int i) {
         // A step that is coprime to every size visits all keys, but not in the order of their creation.
-        write.on(pair.channel(0), "key-" + (int) (i * 7_919L % size), i / size);
-        pair.deliver();
+        write.on(clients.channel(0), "key-" + (int) (i * 7_919L % size), i / size);
+        clients.deliver();
     }
 
     @Override
     public void check(int last) {
-        String here = pair.channel(0).snapshot().toJson();
-        String there = pair.channel(1).snapshot().toJson();
+        String here = clients.channel(0).snapshot().toJson();
+        String there = clients.channel(1).snapshot().toJson();
         if (!here.equals(there)) {
             throw new IllegalStateException("the clients differ after operation " + last);
         }

@@ -1,5 +1,6 @@
 package dev.thalweg.bench.peers;
 
+import dev.thalweg.bench.Heap;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.workload.DocumentWork;
@@ -54,24 +55,14 @@ final class OnJvm implements Library {
     public long memory(Path history, int copies) throws IOException {
         DocumentWork known = open(history);
         held = known.hold(copies);
-        long before = used();
+        long before = Heap.used();
         held = known.hold(3 * copies);
-        long taken = (used() - before) / 2;
+        long taken = (Heap.used() - before) / 2;
         if (held.size() != 3 * copies) {
             throw new IllegalStateException("only " + held.size() + " documents are reachable");
         }
         held = List.of();
         return taken / copies;
-    }
-
-    private static long used() {
-        Runtime runtime = Runtime.getRuntime();
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
-        }
-        return least;
     }
 
     @Override

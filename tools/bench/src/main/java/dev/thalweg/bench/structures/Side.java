@@ -1,5 +1,6 @@
 package dev.thalweg.bench.structures;
 
+import dev.thalweg.bench.Heap;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -7,6 +8,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import dev.thalweg.testkit.workload.Workload;
+import dev.thalweg.testkit.workload.WorkloadRounds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +21,11 @@ interface Side extends AutoCloseable {
     /** Returns the name for error messages. */
     String name();
 
-    /** Performs one round. */
-    Round play(Workload workload) throws IOException;
+    /** Performs one round of the workload with a name. */
+    Round play(String workload) throws IOException;
+
+    /** Releases the channels of all rounds so far, and returns the bytes of memory that become free. */
+    double release() throws IOException;
 
     @Override
     default void close() throws IOException {}
@@ -29,8 +34,11 @@ interface Side extends AutoCloseable {
      * Returns Thalweg in this JVM.
      *
      * @param operations in a round
+     * @param history see {@link WorkloadRounds#history}
      */
-    static Side here(int operations) {
+    static Side here(int operations, String history) {
+        WorkloadRounds rounds = new WorkloadRounds();
+        rounds.history(history);
         return new Side() {
             @Override
             public String name() {
@@ -38,18 +46,25 @@ interface Side extends AutoCloseable {
             }
 
             @Override
-            public Round play(Workload workload) {
-                Workload.Round round = workload.prepare(operations);
+            public Round play(String workload) {
+                Workload.Round round = rounds.prepare(workload, operations);
                 long start = System.nanoTime();
                 round.play();
                 return new Round((System.nanoTime() - start) / 1e6, round.end());
+            }
+
+            @Override
+            public double release() {
+                long before = Heap.used();
+                rounds.release();
+                return (double) (before - Heap.used());
             }
         };
     }
 
     /** Returns a program for Node.js that performs a round for each line of its input. */
     static Side node(String name, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("node"));
+        List<String> command = new ArrayList<>(List.of("node", "--expose-gc"));
         command.addAll(List.of(arguments));
         ChildProcess node = ProcessCommand.of(command).startPiped();
         return new Side() {
@@ -59,15 +74,32 @@ interface Side extends AutoCloseable {
             }
 
             @Override
-            public Round play(Workload workload) throws IOException {
-                node.writeLine(workload.peerName);
+            public Round play(String workload) throws IOException {
+                JsonObject round = ask(workload);
+                try {
+                    return new Round(round.number("millis"), round.string("end"));
+                } catch (ProtocolException e) {
+                    throw new IOException(name + " printed an invalid round: " + round, e);
+                }
+            }
+
+            @Override
+            public double release() throws IOException {
+                try {
+                    return ask("release").number("bytes");
+                } catch (ProtocolException e) {
+                    throw new IOException(name + " printed no number of bytes", e);
+                }
+            }
+
+            private JsonObject ask(String command) throws IOException {
+                node.writeLine(command);
                 String line = node.readLine();
                 if (line == null) {
-                    throw new IOException(name + " ended during a round of " + workload.peerName + ":\n" + node.log());
+                    throw new IOException(name + " ended during " + command + ":\n" + node.log());
                 }
                 try {
-                    JsonObject round = JsonCasts.object(JsonValue.parse(line), "round");
-                    return new Round(JsonCasts.number(round.require("millis"), "millis"), round.string("end"));
+                    return JsonCasts.object(JsonValue.parse(line), "answer");
                 } catch (ProtocolException e) {
                     throw new IOException(name + " printed invalid output: " + line, e);
                 }

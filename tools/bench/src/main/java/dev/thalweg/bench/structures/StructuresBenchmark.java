@@ -2,14 +2,24 @@ package dev.thalweg.bench.structures;
 
 import dev.thalweg.bench.Page;
 import dev.thalweg.bench.Rounds;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonLimits;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.workload.Workload;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +32,17 @@ import picocli.CommandLine.Option;
     "packages, which npm installs. They take turns, and the final states must be equal."})
 public final class StructuresBenchmark implements Callable<Integer> {
     private static final int WARM_UP = 5;
+    private static final Path TYPED = Path.of("tools/bench/target/structures/history.json");
+
+    private enum Part {
+        all, string, others
+    }
+
+    @Option(names = "--only", defaultValue = "all", description = "SharedString or the others: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+    private Part part = Part.all;
+
+    @Option(names = "--history", paramLabel = "FILE", description = "A sequential editing history, whose first edits are typed (${DEFAULT-VALUE}).")
+    private Path recorded = Path.of("../shared/data/editing-traces/automerge-paper-sequential.json.gz");
 
     @Option(names = "--operations", defaultValue = "30000", description = "Operations per round (${DEFAULT-VALUE}).")
     private int operations;
@@ -33,47 +54,112 @@ public final class StructuresBenchmark implements Callable<Integer> {
     private @Nullable Path page;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException, ProtocolException {
         Rounds.check(rounds, page);
-        Path place = NpmProject.install("tools/bench/peers/fluid");
-        StringBuilder table = new StringBuilder(
-                """
-                | edits | ours on the JVM, µs each | ours in JavaScript on Node, µs each | Fluid's on Node, µs each | JVM, times as fast | JavaScript, times as fast |
-                |---|--:|--:|--:|--:|--:|
-                """);
-        String count = String.valueOf(operations);
-        try (Side jvm = Side.here(operations);
-                Side javaScript = Side.node("ours in JavaScript", "tools/bench/peers/ours/bench.mjs",
-                        Path.of("tools/programs/target/bench/workloads.mjs").toAbsolutePath().toString(), count);
-                Side fluid = Side.node("Fluid's", place.resolve("bench.mjs").toString(), count)) {
-            for (Workload workload : Workload.values()) {
-                double[] micros = measure(workload, List.of(jvm, javaScript, fluid));
-                table.append(String.format(Locale.ROOT, "| %s | %.2f | %.2f | %.2f | %.1f | %.1f |%n", workload.title,
-                        micros[0], micros[1], micros[2], micros[2] / micros[0], micros[2] / micros[1]));
-            }
+        boolean strings = part == Part.string || (part == Part.all && Files.exists(recorded));
+        if (part == Part.all && !strings) {
+            System.err.println("SharedString is left out, because there is no history " + recorded + " (--history).");
         }
-        System.out.print(table);
-        if (page != null) {
-            Page.replace(page, "structures", "./dev bench structures", table.toString());
+        JsonArray history = strings ? history() : JsonArray.EMPTY;
+        Files.createDirectories(TYPED.getParent());
+        String typed = Files.writeString(TYPED, history.toJson()).toAbsolutePath().toString();
+        Path place = NpmProject.install("tools/bench/peers/fluid");
+        String count = String.valueOf(operations);
+        try (Side jvm = Side.here(operations, history.toJson());
+                Side javaScript = Side.node("ours in JavaScript", "tools/bench/peers/ours/bench.mjs",
+                        Path.of("tools/programs/target/bench/workloads.mjs").toAbsolutePath().toString(), count, typed);
+                Side fluid = Side.node("Fluid's", place.resolve("bench.mjs").toString(), count, typed)) {
+            List<Side> sides = List.of(jvm, javaScript, fluid);
+            if (part != Part.string) {
+                publish("structures", Part.others, others(sides));
+            }
+            if (strings) {
+                publish("string", Part.string, strings(sides, history.size()));
+            }
         }
         return 0;
     }
 
-    /** Returns the median time per operation of each side in µs. The sides take turns in each round. */
-    private double[] measure(Workload workload, List<Side> sides) throws IOException {
+    private String others(List<Side> sides) throws IOException {
+        StringBuilder table = new StringBuilder(heading("edits", "µs each", "times as fast"));
+        for (Workload workload : Workload.values()) {
+            table.append(row(workload.title, measure(workload.peerName, sides), 1000.0 / operations));
+            release(sides);
+        }
+        return table.toString();
+    }
+
+    private String strings(List<Side> sides, int typed) throws IOException {
+        record Task(String name, String title, int clients) {}
+        StringBuilder times = new StringBuilder(heading("task", "ms", "times as fast"));
+        StringBuilder memory = new StringBuilder(heading("memory of a client after", "kB", "times as small"));
+        for (Task task : List.of(
+                new Task("typing", String.format(Locale.ROOT, "typing %,d edits of a recorded history", typed), 2),
+                new Task("writers", String.format(Locale.ROOT, "%,d edits by four concurrent writers", operations), 4),
+                new Task("loading", "loading 1,000,000 characters in 20,000 segments", 1))) {
+            times.append(row(task.title(), measure(task.name(), sides), 1));
+            memory.append(row(task.title(), release(sides), 1e-3 / (WARM_UP + rounds) / task.clients()));
+        }
+        return times + "\n" + memory;
+    }
+
+    private static String heading(String label, String unit, String ratio) {
+        return "| " + label + " | ours on the JVM, " + unit + " | ours in JavaScript on Node, " + unit
+                + " | Fluid's on Node, " + unit + " | JVM, " + ratio + " | JavaScript, " + ratio
+                + " |\n|---|--:|--:|--:|--:|--:|\n";
+    }
+
+    private static String row(String label, double[] values, double scale) {
+        return String.format(Locale.ROOT, "| %s | %,.2f | %,.2f | %,.2f | %.1f | %.1f |\n", label, values[0] * scale,
+                values[1] * scale, values[2] * scale, values[2] / values[0], values[2] / values[1]);
+    }
+
+    private void publish(String section, Part measured, String tables) throws IOException {
+        System.out.println(tables);
+        if (page != null) {
+            Page.replace(page, section, "./dev bench structures --only " + measured + " --operations " + operations
+                    + " --rounds " + rounds, tables);
+        }
+    }
+
+    /** Returns the first edits of the recorded history. */
+    private JsonArray history() throws IOException, ProtocolException {
+        String text;
+        try (BufferedReader reader = CorpusFiles.open(recorded)) {
+            text = reader.lines().collect(Collectors.joining("\n"));
+        }
+        List<JsonValue> patches = new ArrayList<>();
+        JsonValue file = JsonValue.parse(text, new JsonLimits(16, Math.max(text.length(), 1)));
+        for (JsonValue transaction : JsonCasts.object(file, "history").array("txns").values()) {
+            patches.addAll(JsonCasts.object(transaction, "transaction").array("patches").values());
+        }
+        return new JsonArray(List.copyOf(patches.subList(0, Math.min(operations, patches.size()))));
+    }
+
+    /** Returns the median time of a round of each side in ms. The sides take turns in each round. */
+    private double[] measure(String workload, List<Side> sides) throws IOException {
         double[][] millis = new double[sides.size()][rounds];
         for (int i = -WARM_UP; i < rounds; i++) {
             String end = "";
             for (int side = 0; side < sides.size(); side++) {
                 Side.Round round = sides.get(side).play(workload);
                 if (side > 0 && !round.end().equals(end)) {
-                    throw new IllegalStateException(workload.peerName + " yields " + end + ", but " + round.end()
-                            + " with " + sides.get(side).name());
+                    throw new IllegalStateException(workload + " yields " + end + ", but " + round.end() + " with "
+                            + sides.get(side).name());
                 }
                 end = round.end();
                 millis[side][Math.max(i, 0)] = round.millis();
             }
         }
-        return Arrays.stream(millis).mapToDouble(each -> Rounds.median(each) * 1000 / operations).toArray();
+        return Arrays.stream(millis).mapToDouble(Rounds::median).toArray();
+    }
+
+    /** Returns the bytes that the rounds of each side have taken. */
+    private static double[] release(List<Side> sides) throws IOException {
+        double[] bytes = new double[sides.size()];
+        for (int side = 0; side < bytes.length; side++) {
+            bytes[side] = sides.get(side).release();
+        }
+        return bytes;
     }
 }

@@ -1,17 +1,33 @@
 package dev.thalweg.programs.bench;
 
 import dev.thalweg.testkit.workload.Workload;
+import dev.thalweg.testkit.workload.WorkloadRounds;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 
 /** The workloads of {@code ./dev bench structures}. The caller measures the time. */
 public final class Workloads {
+    private static final WorkloadRounds ROUNDS = new WorkloadRounds();
+
     private static Workload.@Nullable Round round;
 
     private Workloads() {}
 
     /** Does nothing: the caller starts the work. */
     public static void main(String[] arguments) {}
+
+    /** Sets the history that is typed; see {@link WorkloadRounds#history}. */
+    @JSExport
+    public static void history(String json) {
+        ROUNDS.history(json);
+    }
+
+    /** Releases the channels of all rounds so far. */
+    @JSExport
+    public static void release() {
+        round = null;
+        ROUNDS.release();
+    }
 
     /**
      * Prepares a workload.
@@ -20,7 +36,7 @@ public final class Workloads {
      */
     @JSExport
     public static void prepare(String name, int operations) {
-        round = Workload.of(name).prepare(operations);
+        round = ROUNDS.prepare(name, operations);
     }
 
     /** Runs the prepared workload. Only this is measured. */

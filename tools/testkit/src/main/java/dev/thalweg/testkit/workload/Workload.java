@@ -23,11 +23,11 @@ public enum Workload {
     MAP("map", "set and acknowledge on SharedMap") {
         @Override
         public Round prepare(int operations) {
-            return new Prepared<>(SharedMap.TYPE, pair -> {
-                SharedMap map = pair.channel(0);
+            return new Prepared<>(SharedMap.TYPE, clients -> {
+                SharedMap map = clients.channel(0);
                 for (int i = 0; i < operations; i++) {
                     map.set(key(i), JsonValue.of(i));
-                    pair.deliver();
+                    clients.deliver();
                 }
             }, map -> map.size() + " " + text(map.get(PROBE)));
         }
@@ -35,7 +35,7 @@ public enum Workload {
     DIRECTORY("directory", "random edits of a SharedDirectory by two clients") {
         @Override
         public Round prepare(int operations) {
-            return new Prepared<>(SharedDirectory.TYPE, pair -> edit(pair, operations), root -> {
+            return new Prepared<>(SharedDirectory.TYPE, clients -> edit(clients, operations), root -> {
                 List<String> sizes = new ArrayList<>();
                 for (String name : NAMES) {
                     Directory directory = root.getSubDirectory(name);
@@ -48,12 +48,12 @@ public enum Workload {
     REGISTER("register", "write and win on ConsensusRegisterCollection") {
         @Override
         public Round prepare(int operations) {
-            return new Prepared<>(ConsensusRegisterCollection.TYPE, pair -> {
-                ConsensusRegisterCollection registers = pair.channel(0);
+            return new Prepared<>(ConsensusRegisterCollection.TYPE, clients -> {
+                ConsensusRegisterCollection registers = clients.channel(0);
                 for (int i = 0; i < operations; i++) {
                     registers.write(key(i), JsonValue.of(i), outcome -> {
                     });
-                    pair.deliver();
+                    clients.deliver();
                 }
             }, registers -> registers.keys().size() + " " + text(registers.read(PROBE)));
         }
@@ -61,13 +61,13 @@ public enum Workload {
     QUEUE("queue", "add, acquire and complete on ConsensusQueue") {
         @Override
         public Round prepare(int operations) {
-            return new Prepared<>(ConsensusQueue.TYPE, pair -> {
-                ConsensusQueue queue = pair.channel(0);
+            return new Prepared<>(ConsensusQueue.TYPE, clients -> {
+                ConsensusQueue queue = clients.channel(0);
                 for (int i = 0; i < operations; i += 3) {
                     queue.add(JsonValue.of(i));
-                    pair.deliver();
+                    clients.deliver();
                     queue.acquire(Workload::complete);
-                    pair.deliver();
+                    clients.deliver();
                 }
             }, queue -> queue.jobs().size() + " " + queue.items().size());
         }
@@ -87,8 +87,8 @@ public enum Workload {
         this.title = title;
     }
 
-    /** Two new channels with prepared edits. */
-    public sealed interface Round {
+    /** New channels with prepared edits. */
+    public interface Round {
         /** Performs the edits, once. Only this call is measured. */
         void play();
 
@@ -122,29 +122,29 @@ public enum Workload {
     }
 
     private interface Edits<C extends SharedObject<?, ?>> {
-        void on(Pair<C> pair);
+        void on(Clients<C> clients);
     }
 
     private static final class Prepared<C extends SharedObject<?, ?>> implements Round {
-        private final Pair<C> pair;
+        private final Clients<C> clients;
         private final Edits<C> edits;
         private final Function<C, String> end;
 
         Prepared(ChannelType<C> type, Edits<C> edits, Function<C, String> end) {
-            this.pair = new Pair<>(type);
+            this.clients = new Clients<>(type);
             this.edits = edits;
             this.end = end;
         }
 
         @Override
         public void play() {
-            edits.on(pair);
+            edits.on(clients);
         }
 
         @Override
         public String end() {
-            String here = end.apply(pair.channel(0));
-            String there = end.apply(pair.channel(1));
+            String here = end.apply(clients.channel(0));
+            String there = end.apply(clients.channel(1));
             if (!here.equals(there)) {
                 throw new IllegalStateException("the channels differ: " + here + " and " + there);
             }
@@ -152,10 +152,10 @@ public enum Workload {
         }
     }
 
-    private static void edit(Pair<SharedDirectory> pair, int operations) {
+    private static void edit(Clients<SharedDirectory> clients, int operations) {
         Xorshift chance = new Xorshift(17);
         for (int i = 0; i < operations; i++) {
-            SharedDirectory root = pair.channel(chance.below(2));
+            SharedDirectory root = clients.channel(chance.below(2));
             String name = NAMES.get(chance.below(NAMES.size()));
             String key = "k" + chance.below(KEYS);
             Directory directory = root.getSubDirectory(name);
@@ -169,7 +169,7 @@ public enum Workload {
             } else {
                 root.deleteSubDirectory(name);
             }
-            pair.deliver();
+            clients.deliver();
         }
     }
 
@@ -186,21 +186,5 @@ public enum Workload {
 
     private static String text(@Nullable JsonValue value) {
         return value == null ? "nothing" : value.toJson();
-    }
-
-    /** The random number generator of {@code bench.mjs}. */
-    private static final class Xorshift {
-        private int state;
-
-        Xorshift(int seed) {
-            state = seed;
-        }
-
-        int below(int bound) {
-            state ^= state << 13;
-            state ^= state >>> 17;
-            state ^= state << 5;
-            return (state >>> 1) % bound;
-        }
     }
 }

@@ -12,31 +12,38 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Two clients with one channel each, and a service that sequences their operations. Every operation is sent as JSON
- * text, which the other client parses.
+ * Clients with one channel each, and a service that sequences their operations. Every operation is sent as JSON text,
+ * which each other client parses.
  *
  * @param <C> the handle
  */
-public final class Pair<C extends SharedObject<?, ?>> implements Roster {
-    private record Sent(int client, JsonValue contents, ChannelOperation operation) {}
+public final class Clients<C extends SharedObject<?, ?>> implements Roster {
+    private record Sent(int client, int reference, JsonValue contents, ChannelOperation operation) {}
 
-    private static final List<String> NAMES = List.of("one", "two");
+    private static final List<String> NAMES = List.of("one", "two", "three", "four");
 
+    private final List<String> names;
     private final List<C> channels;
     private final ArrayDeque<Sent> queue = new ArrayDeque<>();
     private final ArrayDeque<Runnable> later = new ArrayDeque<>();
     private int sequenceNumber;
 
     /** Creates two connected channels of a type. */
-    public Pair(ChannelType<C> type) {
-        channels = NAMES.stream().map(name -> type.create("channel", name)).toList();
+    public Clients(ChannelType<C> type) {
+        this(type, 2);
+    }
+
+    /** Creates up to four connected channels of a type. */
+    public Clients(ChannelType<C> type, int count) {
+        names = NAMES.subList(0, count);
+        channels = names.stream().map(name -> type.create("channel", name)).toList();
         for (int i = 0; i < channels.size(); i++) {
             channels.get(i).driver().bind(new Client(i));
             channels.get(i).connectionChanged(true, NAMES.get(i));
         }
     }
 
-    /** Returns the channel of client 0 or 1. */
+    /** Returns the channel of a client, from 0. */
     public C channel(int client) {
         return channels.get(client);
     }
@@ -44,8 +51,7 @@ public final class Pair<C extends SharedObject<?, ?>> implements Roster {
     /** Sequences and delivers all operations, and those that they cause. */
     public void deliver() {
         for (Sent sent = queue.pollFirst(); sent != null; sent = queue.pollFirst()) {
-            int reference = sequenceNumber++;
-            OperationContext context = new OperationContext(sequenceNumber, reference, reference,
+            OperationContext context = new OperationContext(++sequenceNumber, sent.reference(), sent.reference(),
                     NAMES.get(sent.client()), this);
             String text = sent.contents().toJson();
             try {
@@ -67,12 +73,12 @@ public final class Pair<C extends SharedObject<?, ?>> implements Roster {
 
     @Override
     public List<String> clientIds() {
-        return NAMES;
+        return names;
     }
 
     @Override
     public int joinedAt(String clientId) {
-        return NAMES.contains(clientId) ? 0 : -1;
+        return names.contains(clientId) ? 0 : -1;
     }
 
     private final class Client extends OpenHost {
@@ -84,7 +90,7 @@ public final class Pair<C extends SharedObject<?, ?>> implements Roster {
 
         @Override
         public void submit(JsonValue contents, ChannelOperation operation) {
-            queue.addLast(new Sent(number, contents, operation));
+            queue.addLast(new Sent(number, sequenceNumber, contents, operation));
         }
 
         @Override
@@ -99,7 +105,7 @@ public final class Pair<C extends SharedObject<?, ?>> implements Roster {
 
         @Override
         public Roster roster() {
-            return Pair.this;
+            return Clients.this;
         }
 
         @Override
