@@ -19,6 +19,7 @@ import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import { ConnectionState, getPresence } from "fluid-framework";
 import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";
 import { kinds } from "./kinds.mjs";
+import { stringCommands } from "./strings.mjs";
 
 const requests = [];
 const documents = new Map();
@@ -105,6 +106,7 @@ const until = (emitter, event, reached) =>
   });
 
 const commands = {
+  ...stringCommands(client),
   async create({ doc, objects, compat }) {
     const { container, services } = await client.createContainer(schema(objects), compat);
     documents.set(doc, new Document(container, services, objects));
