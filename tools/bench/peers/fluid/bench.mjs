@@ -26,6 +26,8 @@ function newRuntime(options) {
   const runtime = new MockFluidDataStoreRuntime(options);
   // With this summary format, a string does not rewrite and keep the operations of the collaboration window.
   runtime.options.newMergeTreeSnapshotFormat = true;
+  // A string builds its tree from the first chunk at once, but inserts the segments of the others one by one.
+  runtime.options.mergeTreeSnapshotChunkSize = Number.MAX_SAFE_INTEGER;
   return runtime;
 }
 
