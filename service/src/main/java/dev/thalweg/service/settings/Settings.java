@@ -263,7 +263,7 @@ public final class Settings {
                     .toList();
         }
         if (!isKnown(setting)) {
-            String closest = Names.closest(setting, names());
+            String closest = Names.closest(setting.toLowerCase(Locale.ROOT), names());
             throw new IllegalArgumentException(source + ": there is no setting '" + setting + "'"
                     + (closest.isEmpty() ? "" : "; did you mean " + (file ? closest : Names.variable(closest)) + "?"));
         }
