@@ -7,6 +7,7 @@ import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.service.copy.internal.JournalDamage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -61,7 +62,10 @@ public final class JournalSnapshot implements BlockingJournal {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "journal.*")) {
                 boolean found = false;
                 for (Path file : files) {
-                    Files.copy(file, copy.resolve(file.getFileName().toString()));
+                    // Without its permissions, because a journal is always opened for writing.
+                    try (InputStream bytes = Files.newInputStream(file)) {
+                        Files.copy(bytes, copy.resolve(file.getFileName().toString()));
+                    }
                     found = true;
                 }
                 if (!found && Files.exists(folder.resolve("lock"))) {

@@ -18,6 +18,7 @@ import dev.thalweg.service.postgres.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -177,6 +178,20 @@ class CopyTest {
             new JournalCopy(source, target, recorder).run();
             assertThat(recorder.skipped).containsExactly("t/s: the target has another document with this name");
             assertThat(contents(target)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void readsAWriteProtectedJournal() throws Exception {
+        files(directory.resolve("a")).close();
+        assertThat(directory.resolve("a/journal.1").toFile().setReadOnly()).isTrue();
+        Path temporary = Files.createDirectory(directory.resolve("temporary"));
+        try (JournalSnapshot snapshot = JournalSnapshot.open(directory.resolve("a"), temporary, (damage, torn) -> {
+        }); Stream<Path> copies = Files.walk(temporary)) {
+            assertThat(snapshot.streams("")).isEmpty();
+            // Root could open a copy without this permission, too.
+            Path copy = copies.filter(file -> file.endsWith("journal.1")).findFirst().orElseThrow();
+            assertThat(Files.getPosixFilePermissions(copy)).contains(PosixFilePermission.OWNER_WRITE);
         }
     }
 
