@@ -14,6 +14,7 @@ import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Attendee;
@@ -142,6 +143,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             case SharedMap map -> undo.track(map);
             case SharedDirectory directory -> undo.track(directory);
             case SharedCell cell -> undo.track(cell);
+            case SharedString string -> undo.track(string);
             case SharedCounter counter -> undo.track(counter);
             case SharedOrMap map -> undo.track(map);
             default -> () -> {
