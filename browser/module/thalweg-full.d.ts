@@ -4,3 +4,5 @@
  */
 export * from "./thalweg.js";
 export * from "./thalweg-string.js";
+export * from "./thalweg-text.js";
+export type { Attributes, Edit } from "./thalweg-local.js";

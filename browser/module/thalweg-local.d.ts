@@ -13,6 +13,9 @@
  *
  * A call that fails changes nothing.
  */
+import type { CollaborativeText } from "./thalweg-text.js";
+
+export * from "./thalweg-text.js";
 
 /**
  * A value that can be represented in JSON. It is copied as by `JSON.stringify`: `NaN` and infinite numbers become null, and
@@ -81,6 +84,11 @@ export class TextDocument {
     readonly text: string;
     /** The number of events in the history. */
     readonly events: number;
+    /**
+     * Returns this text with the interface that editors use, always the same object. During its `holdRemote`, {@link merge} and
+     * {@link mergeRuns} return no edits and take effect when the hold ends.
+     */
+    collaborative(): CollaborativeText;
     /** Returns the text as a list of insertions with their attributes. */
     contents(): Edit[];
     /** @returns the attributes that the inserted text inherits from its surroundings, or undefined if it has none */

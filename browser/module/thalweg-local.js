@@ -212,6 +212,7 @@ async function clearFolder(store, options) {
 /** Settles when the stores that are being cleared are. */
 let clearing;
 
+export { CollaborativeText, TextUndo } from "./local.js";
 export { InsecureTokenProvider, Session, TextDocument };
 export const openText = async (name, options) => {
     await clearing;

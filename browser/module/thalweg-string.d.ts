@@ -1,5 +1,6 @@
 /** Text in service documents. Programs import these names from `thalweg/full`. */
 import { SharedObject, type JsonValue } from "./thalweg.js";
+import type { CollaborativeText } from "./thalweg-text.js";
 
 /** The properties of characters, markers or intervals. Where they are changed, null deletes one. */
 export type PropertySet = { readonly [name: string]: JsonValue };
@@ -49,6 +50,8 @@ export class SharedString extends SharedObject<StringEvents> {
     static enableByDefault(option: WriteOption | "snapshotV1"): void;
     /** Enables a write option for this string in this client. */
     enable(option: WriteOption): void;
+    /** Returns this string with the interface that editors use, always the same object. */
+    collaborative(): CollaborativeText;
     /** Returns the number of positions, including markers. */
     getLength(): number;
     /** Returns the text without markers. */

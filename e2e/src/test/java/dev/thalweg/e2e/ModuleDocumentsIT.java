@@ -52,6 +52,12 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void bothTextsHaveOneInterface(@TempDir Path folder) throws Exception {
+        assertThat(run("collaborative.mjs", "thalweg-full.js", folder.toString())).containsExactly("SharedString",
+                "TextDocument", "store");
+    }
+
+    @Test
     void textsInAFolder(@TempDir Path folder) throws Exception {
         assertThat(run("stored.mjs", "thalweg-local.js", folder.toString())).containsExactly("offline", "one process",
                 "crash", "other files");

@@ -77,6 +77,7 @@ final class SyncedText extends SharedDocument<RichText> {
         session = new SyncSession<>(platform.platform(), url.endpoint().ordererUrl(), tokens,
                 new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), SyncDocument.of(text),
                 ephemeral, SyncLimits.DEFAULT, new Changes());
+        text.host().readOnly = () -> !session.allowsEdits();
     }
 
     /**

@@ -7,7 +7,7 @@ import org.teavm.jso.JSExportClasses;
  * Declares the exports of {@code thalweg-full.js}: those of {@link Module}, and the large data structures. They are
  * documented in {@code thalweg-full.d.ts}.
  */
-@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class})
+@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class})
 final class FullModule {
     private FullModule() {}
 

@@ -217,9 +217,13 @@ public final class JsSession {
         var unusedSockets = BrowserSockets.required(Js.member(options, "webSocket"));
     }
 
+    boolean refusesEdits() {
+        return session.state() != SyncSession.State.CLOSED && !session.allowsEdits();
+    }
+
     /** Throws an exception if the token of this session does not allow edits, so that the server would reject them. */
     void requireEdits() {
-        if (session.state() != SyncSession.State.CLOSED && !session.allowsEdits()) {
+        if (refusesEdits()) {
             throw new IllegalStateException("read-only access: the token of this session does not allow edits");
         }
     }

@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -22,6 +23,7 @@ final class JsSharedString extends JsChannel<StringEvent> {
 
     private final JsContainer container;
     private final SharedString string;
+    private @Nullable JsCollaborativeText collaborative;
 
     private JsSharedString(JsContainer container, SharedString string) {
         super(container, string);
@@ -72,6 +74,14 @@ final class JsSharedString extends JsChannel<StringEvent> {
             default -> throw new IllegalArgumentException("option must be obliterate, sidedObliterate, annotateAdjust,"
                     + " intervalStickiness or snapshotV1, was " + name);
         };
+    }
+
+    @JSExport
+    public Object collaborative() {
+        if (collaborative == null) {
+            collaborative = new JsCollaborativeText(string.collaborative());
+        }
+        return collaborative;
     }
 
     @JSExport

@@ -43,6 +43,7 @@ public final class JsText {
     private final TextDocument document;
     private @Nullable Tools tools;
     private @Nullable JsSession session;
+    private @Nullable JsCollaborativeText collaborative;
 
     /**
      * The parts that need the history. They are created on first use, so that a text from a file can be displayed
@@ -178,6 +179,16 @@ public final class JsText {
         return Js.out(text().contents().toJson());
     }
 
+    @JSExport
+    public Object collaborative() {
+        if (collaborative == null) {
+            text().host().readOnly = () -> session != null && session.refusesEdits();
+            text().host().edited = this::edited;
+            collaborative = new JsCollaborativeText(text().collaborative());
+        }
+        return collaborative;
+    }
+
     /** Synchronizes this text through a server. Disposes of the previous session. */
     JsSession connect(JSObject url, JSObject name, JSObject options) {
         JsSession created = JsSession.open(text(), new EphemeralStore(document.agent()), RichChange::toJson, url,
@@ -211,7 +222,7 @@ public final class JsText {
         editing();
         int at = index(position, BOUNDS);
         String units = Js.text(inserted, "text");
-        if (text().isPlain()) {
+        if (collaborative == null && text().isPlain()) {
             document.insert(at, units);
             edited();
             return Js.undefined();
@@ -230,7 +241,7 @@ public final class JsText {
         editing();
         int at = index(position, BOUNDS);
         int count = index(length, "length");
-        if (text().isPlain()) {
+        if (collaborative == null && text().isPlain()) {
             document.delete(at, count);
         } else {
             text().delete(at, count);

@@ -6,7 +6,8 @@ import org.teavm.jso.JSExportClasses;
  * Declares the exports of {@code local.js}: local-first documents. Programs import them from {@code thalweg-local.js};
  * they are documented in {@code thalweg-local.d.ts}.
  */
-@JSExportClasses({JsDocumentFunctions.class, JsText.class, JsSession.class, JsInsecureTokens.class})
+@JSExportClasses({JsDocumentFunctions.class, JsText.class, JsSession.class, JsInsecureTokens.class,
+    JsCollaborativeText.class, JsTextUndo.class})
 public final class LocalModule {
     private LocalModule() {}
 }

@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
 import org.jspecify.annotations.Nullable;
 
@@ -259,6 +260,18 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     @Override
     public void changed() {
         changedAt = container.sequenceNumber();
+    }
+
+    @Override
+    public Subscription holdMessages() {
+        container.deltas.hold();
+        boolean[] released = {false};
+        return () -> {
+            if (!released[0]) {
+                released[0] = true;
+                container.deltas.release();
+            }
+        };
     }
 
     private void notifyObject(Listener<SharedObject<?, ?>> action) {

@@ -64,6 +64,8 @@ final class DeltaManager {
     private int gaps;
     private boolean processing;
     private int pauses;
+    /* Whether a request waits for the end of a hold. It would return the same messages again and again. */
+    private boolean fetchHeld;
     private boolean fetching;
     /*
      * The number of disconnects. Responses to requests from before a disconnect are ignored: a disconnected client must
@@ -130,7 +132,7 @@ final class DeltaManager {
             newest = Math.max(newest, sequenceNumber);
             if (sequenceNumber == last + 1 && early.isEmpty() && !processing && ready()) {
                 process(message);
-            } else if (sequenceNumber > last && early.size() < MAX_EARLY) {
+            } else if (sequenceNumber > last && (early.size() < MAX_EARLY || pauses > 0)) {
                 early.putIfAbsent(sequenceNumber, message);
             } else if (checking) {
                 compare(message);
@@ -163,12 +165,17 @@ final class DeltaManager {
     void release() {
         pauses--;
         drain();
+        if (pauses == 0 && fetchHeld) {
+            fetchHeld = false;
+            fetch();
+        }
     }
 
     /** Called when the connection is lost. Missing messages are read after the next connect. */
     void pause() {
         disconnects++;
         fetching = false;
+        fetchHeld = false;
         catchingUp = false;
         // The next connection may lead to a history that lacks these messages.
         early.clear();
@@ -247,6 +254,10 @@ final class DeltaManager {
     private void fetch() {
         DocumentService record = service;
         if (record == null || fetching || stopped || retry != null) {
+            return;
+        }
+        if (pauses > 0) {
+            fetchHeld = true;
             return;
         }
         SequencedMessage own = history.last();

@@ -1,6 +1,7 @@
 package dev.thalweg.dds;
 
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /** The services a container provides to its channels. */
@@ -63,4 +64,11 @@ public interface ChannelHost {
      * channel. Must be called before listeners are notified of the change.
      */
     void changed();
+
+    /**
+     * Delays the following messages of the document until the result is cancelled. Does nothing by default.
+     */
+    default Subscription holdMessages() {
+        return () -> {};
+    }
 }

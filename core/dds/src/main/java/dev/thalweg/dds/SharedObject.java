@@ -316,6 +316,12 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         requireHost().afterMessage(work);
     }
 
+    /** Delays the messages of the document; see {@link ChannelHost#holdMessages}. */
+    protected final Subscription holdMessages() {
+        ChannelHost host = this.host;
+        return host == null ? () -> {} : host.holdMessages();
+    }
+
     /** Marks the summary as changed; see {@link ChannelHost#changed}. */
     protected final void changed() {
         requireHost().changed();

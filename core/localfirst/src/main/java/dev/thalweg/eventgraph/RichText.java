@@ -1,15 +1,18 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.text.CollaborativeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * this and adds marks that correct the range from the new text to the edge, so that text typed next needs no more
  * corrections.
  */
-public final class RichText extends AbstractEventDocument<RichChange> {
+public final class RichText extends AbstractEventDocument<RichChange> implements TextHost.Hosted {
     private final TextHistory history;
     private final TextDocument document;
     private final MarkIndex index;
@@ -41,6 +44,10 @@ public final class RichText extends AbstractEventDocument<RichChange> {
     /* The end of the last insertion and the number of events after it. Typing on from there needs no corrections. */
     private int typedTo;
     private int typedEvents = -1;
+    private final TextHost host = new TextHost();
+    private @Nullable CollaborativeText collaborative;
+    /** Receives each change, and whether it is local. */
+    BiConsumer<RichChange, Boolean> observer = (change, local) -> {};
 
     /** Creates a formatted view of a text. */
     public RichText(TextHistory history) {
@@ -59,6 +66,24 @@ public final class RichText extends AbstractEventDocument<RichChange> {
      */
     public void checkEdits(Runnable check) {
         store.checkEdits(check);
+    }
+
+    /**
+     * Returns this text with the interface that editors use, always the same object. From now on, do not edit or merge
+     * the {@link TextDocument} directly. During {@link CollaborativeText#holdRemote}, {@link #merge} returns an empty
+     * change and takes effect when the hold ends, which throws an {@link IllegalStateException} if that fails.
+     */
+    public CollaborativeText collaborative() {
+        if (collaborative == null) {
+            collaborative = new CollaborativeRichText(this);
+        }
+        return collaborative;
+    }
+
+    /** For sessions and stores. Not part of the API. */
+    @Override
+    public TextHost host() {
+        return host;
     }
 
     /** Returns the history of the text, for authorship and stable positions. */
@@ -131,7 +156,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
         TextChange.Builder change = new TextChange.Builder();
         change.retain(position);
         change.insert(text.toCharArray(), 0, text.length());
-        return settle(change.build());
+        return observed(settle(change.build()), true);
     }
 
     private record Correction(TextCursor end, JsonValue value) {}
@@ -190,13 +215,18 @@ public final class RichText extends AbstractEventDocument<RichChange> {
             change.retain(position);
             change.delete(length);
         }
-        return settle(change.build());
+        return observed(settle(change.build()), true);
     }
 
     /* The change of an edit in a text without marks, which cannot affect any properties. */
-    private static RichChange plain(int position, RichChange.Edit edit) {
-        return new RichChange(position == 0 ? List.of(edit)
-                : List.of(new RichChange.Edit.Retain(position, JsonObject.EMPTY), edit));
+    private RichChange plain(int position, RichChange.Edit edit) {
+        return observed(new RichChange(position == 0 ? List.of(edit)
+                : List.of(new RichChange.Edit.Retain(position, JsonObject.EMPTY), edit)), true);
+    }
+
+    private RichChange observed(RichChange change, boolean local) {
+        observer.accept(change, local);
+        return change;
     }
 
     /**
@@ -221,7 +251,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
                 history.cursor(to, expand.after ? Affinity.AFTER : Affinity.BEFORE), name, value));
         // The mark covers all deleted units between two visible ones or none, so it needs no new corrections.
         typedEvents = typing ? processed : -1;
-        return settle(TextChange.NONE);
+        return observed(settle(TextChange.NONE), true);
     }
 
     /** Removes a property of a range: {@link #mark} with JSON null. */
@@ -244,9 +274,12 @@ public final class RichText extends AbstractEventDocument<RichChange> {
         return !index.changesSoFar().isEmpty();
     }
 
-    /** Starts to record replaced marks, for undo. */
-    void recordReplaced(Copies copies) {
-        restored = copies;
+    /** Returns the copies that all undo managers of this text share, and starts to record replaced marks. */
+    Copies copies() {
+        if (restored == null) {
+            restored = new Copies();
+        }
+        return restored;
     }
 
     /** Discards the marks that were replaced by events before this one. */
@@ -365,9 +398,28 @@ public final class RichText extends AbstractEventDocument<RichChange> {
 
     @Override
     public RichMergeResult merge(Batch batch) throws ProtocolException {
+        if (host.isHeld()) {
+            host.merge(() -> mergeHeld(batch));
+            return new RichMergeResult(RichChange.NONE, List.of());
+        }
         catchUp();
         MergeResult result = document.merge(batch);
-        return new RichMergeResult(settle(result.change()), result.refused());
+        return new RichMergeResult(observed(settle(result.change()), false), result.refused());
+    }
+
+    private void mergeHeld(Batch batch) {
+        try {
+            var unused = merge(batch);
+            host.edited.run();
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("events that were held cannot be merged: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reverts events of this replica that need not be the last ones. */
+    void revert(TextUndoManager manager, UndoManager.Step step) {
+        catchUp();
+        observed(settle(manager.revert(step)), true);
     }
 
     /**
@@ -377,7 +429,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
      */
     public RichChange undo(TextUndoManager manager) {
         catchUp();
-        return settle(manager.undo());
+        return observed(settle(manager.undo()), true);
     }
 
     /**
@@ -387,7 +439,7 @@ public final class RichText extends AbstractEventDocument<RichChange> {
      */
     public RichChange redo(TextUndoManager manager) {
         catchUp();
-        return settle(manager.redo());
+        return observed(settle(manager.redo()), true);
     }
 
     /** Returns the text without marks. */

@@ -13,7 +13,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
     private final TextDocument document;
     private final TextHistory history;
     private final @Nullable RichText marks;
-    private final Copies copies = new Copies();
+    private final Copies copies;
 
     /** Creates a manager for edits made from now on. */
     public TextUndoManager(TextHistory history) {
@@ -26,7 +26,6 @@ public final class TextUndoManager extends UndoManager<TextChange> {
      */
     public TextUndoManager(RichText text) {
         this(text.history(), text, DEFAULT_STEPS);
-        text.recordReplaced(copies);
     }
 
     /**
@@ -42,6 +41,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         super(history.document().store(), maxSteps);
         this.history = history;
         this.marks = marks;
+        copies = marks == null ? new Copies() : marks.copies();
         document = history.document();
     }
 

@@ -5,6 +5,7 @@ import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.Merged;
 import dev.thalweg.eventgraph.internal.PrefixVector;
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -288,6 +289,15 @@ public final class SyncClient<C> {
         turns.rethrow();
     }
 
+    /** Runs work that merges events, unless an editor of the document delays it. */
+    void whenMerging(Runnable work) {
+        if (document instanceof EventReplica<?> replica && replica.document() instanceof TextHost.Hosted text) {
+            text.host().merge(work);
+        } else {
+            work.run();
+        }
+    }
+
     private void acknowledge(List<EventRun> events) {
         VersionVectors.add(events, hubVersion);
         VersionVectors.add(events, recent);
@@ -445,9 +455,11 @@ public final class SyncClient<C> {
             hub.pull(request, new Outcome<>() {
                 @Override
                 public void succeeded(JsonObject json) {
-                    if (current == Exchange.this) {
-                        pulled(json, then);
-                    }
+                    whenMerging(() -> {
+                        if (current == Exchange.this) {
+                            pulled(json, then);
+                        }
+                    });
                 }
 
                 @Override

@@ -68,7 +68,7 @@ public final class SyncSession<C> {
     private final String socketUrl;
     private final SessionTokens tokens;
     private final SessionPresence presence;
-    private final SessionInbox inbox = new SessionInbox(this::merge);
+    private final SessionInbox inbox = new SessionInbox(this::receive);
     private final DocumentKind kind;
     private final Listener<C> listener;
     private final SyncClient<C> client;
@@ -653,6 +653,15 @@ public final class SyncSession<C> {
             SyncSession.this.lost(failure);
             report(failure);
         }
+    }
+
+    private void receive(JsonValue message) {
+        int number = connections;
+        client.whenMerging(() -> {
+            if (number == connections) {
+                merge(message);
+            }
+        });
     }
 
     private void merge(JsonValue message) {

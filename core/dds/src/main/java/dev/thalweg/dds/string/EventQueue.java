@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,8 @@ final class EventQueue implements SequenceObserver {
     private final ArrayDeque<StringEvent> events = new ArrayDeque<>();
     private List<StringEdit> edits = new ArrayList<>(1);
     private int holds;
+    /** Receives each change of the content at once, also while events wait. */
+    Consumer<StringEvent.SequenceDelta> recorder = delta -> {};
 
     /* Iterating over this list empties the queue, including the events that are added meanwhile. */
     private final List<StringEvent> draining = new AbstractList<>() {
@@ -94,12 +97,17 @@ final class EventQueue implements SequenceObserver {
     /** Ends an operation. Returns the events for the listeners, which must be iterated once. */
     List<StringEvent> end(boolean local) {
         if (edits.size() == 1) {
-            events.addLast(new StringEvent.SequenceDelta(List.of(edits.remove(0)), local));
+            add(new StringEvent.SequenceDelta(List.of(edits.remove(0)), local));
         } else if (!edits.isEmpty()) {
-            events.addLast(new StringEvent.SequenceDelta(Collections.unmodifiableList(edits), local));
+            add(new StringEvent.SequenceDelta(Collections.unmodifiableList(edits), local));
             edits = new ArrayList<>(1);
         }
         return holds > 0 || events.isEmpty() ? List.of() : draining;
+    }
+
+    private void add(StringEvent.SequenceDelta delta) {
+        events.addLast(delta);
+        recorder.accept(delta);
     }
 
     /** Forgets the changes since the last {@link #end}, which have no effect or of which nobody needs to know. */

@@ -8,6 +8,8 @@ import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.text.CollaborativeText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     private final String replica;
     private final List<StringOperation> deferred = new ArrayList<>();
     private int intervalIds;
+    private @Nullable CollaborativeText collaborative;
 
     SharedString(String id, String replica, StringKernel kernel, List<WriteOption> options) {
         super(id, kernel);
@@ -65,6 +68,14 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         if (!kernel.options.contains(option)) {
             kernel.options.add(option);
         }
+    }
+
+    /** Returns this string with the interface that editors use, always the same object. */
+    public CollaborativeText collaborative() {
+        if (collaborative == null) {
+            collaborative = new CollaborativeString(this, replica, kernel.events);
+        }
+        return collaborative;
     }
 
     /** Returns the number of positions, including markers. */
@@ -142,10 +153,17 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      */
     public void replaceText(int start, int end, String text, JsonObject properties) {
         requireRange(start, end, getLength());
-        kernel.events.hold();
-        try {
+        withoutListeners(() -> {
             insertText(end, text, properties);
             removeText(start, end);
+        });
+    }
+
+    /** Runs edits, and notifies listeners afterwards. */
+    void withoutListeners(Runnable edits) {
+        kernel.events.hold();
+        try {
+            edits.run();
         } finally {
             kernel.events.release();
             tell(kernel.events.end(true));
@@ -278,6 +296,22 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
             throw new IllegalStateException("this edit needs the write option " + option
                     + ", and all Fluid clients of the document must have enabled it too");
         }
+    }
+
+    boolean acceptsEdits() {
+        return writable();
+    }
+
+    void afterBatch(Runnable work) {
+        if (attached()) {
+            afterMessage(work);
+        } else {
+            work.run();
+        }
+    }
+
+    Subscription holdRemote() {
+        return holdMessages();
     }
 
     String newIntervalId() {

@@ -285,6 +285,9 @@ public final class StoredText implements DeviceStore.Open {
             stop(Failure.permanent(0, "the text " + name + " was closed"));
             done.run();
         }));
+        if (attached != null) {
+            attached.text.host().close();
+        }
     }
 
     private void stop(Failure why) {
@@ -377,8 +380,15 @@ public final class StoredText implements DeviceStore.Open {
             unsent.write(done);
         } else {
             log.read(Outcome.then(done, records -> {
-                take(records);
-                unsent.write(Outcome.then(done, written -> write(done)));
+                Runnable rest = () -> {
+                    take(records);
+                    unsent.write(Outcome.then(done, written -> write(done)));
+                };
+                if (attached == null || records.isEmpty()) {
+                    rest.run();
+                } else {
+                    attached.text.host().merge(rest);
+                }
             }));
         }
     }

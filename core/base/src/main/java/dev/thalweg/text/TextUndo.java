@@ -1,0 +1,35 @@
+package dev.thalweg.text;
+
+/**
+ * Undo and redo of some of this client's edits of a {@link CollaborativeText}. All edits until {@link #stopCapturing}
+ * are one step, and the last 100 steps are kept. What others have written stays. An undo is an ordinary edit, whose
+ * origin is this manager.
+ */
+public interface TextUndo extends AutoCloseable {
+    /** Returns whether there is a step to undo. */
+    boolean canUndo();
+
+    /** Returns whether there is a step to redo. A recorded edit removes these steps. */
+    boolean canRedo();
+
+    /** Ends the current step: later edits are undone separately. */
+    void stopCapturing();
+
+    /**
+     * Undoes the latest step that still has an effect, and returns whether there was one.
+     *
+     * @throws IllegalStateException if the text is read-only
+     */
+    boolean undo();
+
+    /**
+     * Redoes the step that was undone last, and returns whether the text has changed.
+     *
+     * @throws IllegalStateException if the text is read-only
+     */
+    boolean redo();
+
+    /** Stops recording and removes all steps. */
+    @Override
+    void close();
+}

@@ -1,0 +1,91 @@
+package dev.thalweg.eventgraph.internal;
+
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.ThrowableCollector;
+import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Connects the collaborative interface of a text with its session and its store. They merge only through {@link #merge},
+ * so that their work can be delayed as a whole, and so that listeners of the text never run in the middle of it.
+ */
+public final class TextHost {
+    /** Returns whether the session refuses edits. */
+    public BooleanSupplier readOnly = () -> false;
+    /** Called when events were added of which the session does not know. */
+    public Runnable edited = () -> {};
+    /** Notifies the listeners of the collaborative interface. */
+    public Runnable deliver = () -> {};
+
+    private final ArrayDeque<Runnable> delayed = new ArrayDeque<>();
+    private int holds;
+    private int running;
+    private boolean closed;
+
+    /** A document that has a host. */
+    public interface Hosted {
+        /** Returns the host. */
+        TextHost host();
+    }
+
+    /** Runs work that merges edits of others: now, or after the last hold has ended. */
+    public void merge(Runnable work) {
+        if (running > 0 && holds == 0) {
+            work.run();
+        } else {
+            delayed.addLast(work);
+            runDelayed();
+        }
+    }
+
+    /** Returns whether {@link #merge} would delay its work. Work that is running is never delayed. */
+    public boolean isHeld() {
+        return holds > 0 && running == 0;
+    }
+
+    /** Delays merging until the result is cancelled. */
+    public Subscription hold() {
+        holds += closed ? 0 : 1;
+        boolean[] ended = {false};
+        return () -> {
+            if (!ended[0] && !closed) {
+                ended[0] = true;
+                holds--;
+                runDelayed();
+            }
+        };
+    }
+
+    /** Ends all holds and ignores later ones, so that a store can write its last edits. */
+    public void close() {
+        closed = true;
+        holds = 0;
+        runDelayed();
+    }
+
+    /** Runs work, and notifies listeners afterwards. */
+    public void run(Runnable work) {
+        running++;
+        try {
+            work.run();
+        } finally {
+            running--;
+            changed();
+        }
+    }
+
+    /** Notifies listeners, unless work is running. */
+    public void changed() {
+        if (running == 0) {
+            deliver.run();
+        }
+    }
+
+    private void runDelayed() {
+        ThrowableCollector thrown = new ThrowableCollector();
+        while (holds == 0 && !delayed.isEmpty()) {
+            thrown.execute(delayed.removeFirst(), this::run);
+        }
+        thrown.rethrow();
+    }
+}
