@@ -46,7 +46,7 @@ function placeholder(type: string): SharedObjectKind {
 
 /** The data structures of the demo's document that stock.ts does not show: Fluid's first, then Thalweg's. */
 export const others: SharedObjectKind[] = [
-    ...["cell", "consensus-register-collection", "consensus-queue", "task-manager", "pact-map"].map(
+    ...["mergeTree", "cell", "consensus-register-collection", "consensus-queue", "task-manager", "pact-map"].map(
         (name) => `https://graph.microsoft.com/types/${name}`,
     ),
     ...["pn-counter", "or-map-tally", "or-map-register", "claims", "g-counter", "g-set", "two-phase-set", "or-set"].map(

@@ -201,7 +201,7 @@ class AccessibilityIT {
         DemoPage demo = browser.open("", "");
         demo.converges();
         for (String panel : List.of("map", "directory", "registers", "queue", "tasks", "pact-map", "or-map", "2p-set",
-                "claims")) {
+                "text", "claims")) {
             demo.pick(panel);
             demo.race();
             demo.convergesWithResult("A and B edited");

@@ -30,7 +30,7 @@ class LayoutIT {
         Page page = browser.visit(browser.server().address("/?latency=0"),
                 new NewContextOptions().setViewportSize(1280, LAPTOP_HEIGHT));
         DemoPage demo = browser.demo(page, "[data-rig]");
-        for (String panel : List.of("map", "counter", "pn-counter", "or-map", "claims")) {
+        for (String panel : List.of("map", "text", "counter", "pn-counter", "or-map", "claims")) {
             demo.pick(panel);
             demo.converges();
             assertThat(List.of(demo.control("race"), demo.client("a").root(), demo.client("b").root(),

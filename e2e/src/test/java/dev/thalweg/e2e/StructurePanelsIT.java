@@ -426,8 +426,8 @@ class StructurePanelsIT {
 
     @Test
     void bothTargetsHaveAllPanelsAndShareDocuments() {
-        List<String> all = List.of("map", "counter", "pn-counter", "or-map", "claims", "directory", "cell", "registers",
-                "queue", "tasks", "pact-map", "g-counter", "g-set", "2p-set", "or-set");
+        List<String> all = List.of("map", "text", "counter", "pn-counter", "or-map", "claims", "directory", "cell",
+                "registers", "queue", "tasks", "pact-map", "g-counter", "g-set", "2p-set", "or-set");
         assertThat(offered(demo)).isEqualTo(all);
 
         DemoPage other = browser.open("target=" + (target.equals("js") ? "wasm-gc" : "js"), demo.documentId());

@@ -1,5 +1,7 @@
 package dev.thalweg.web.rig;
 
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.web.dom.El;
 import dev.thalweg.web.sheet.BoundPanel;
 import dev.thalweg.web.sheet.Panel;
@@ -23,6 +25,7 @@ final class ClientView {
     private final El link;
     private final List<RowView> rows = new ArrayList<>();
     private @Nullable Panel<?> shown;
+    private @Nullable TextView editor;
     private String drawn = "";
 
     ClientView(DemoModel model, Replica replica) {
@@ -57,6 +60,26 @@ final class ClientView {
         digest.text(replica.digest().isEmpty() ? "–" : replica.digest().substring(0, 8));
         link.text(state.button()).attr("aria-label", state.button() + " of client " + replica.name());
         showRows();
+        showEditor();
+    }
+
+    private void showEditor() {
+        BoundPanel<?> boundPanel = replica.boundPanel(model.panel());
+        Container container = replica.container();
+        if (editor != null && (boundPanel == null || !editor.shows(boundPanel.object()))) {
+            editor.close();
+            editor = null;
+        }
+        if (editor == null && container != null && boundPanel != null
+                && boundPanel.object() instanceof SharedString string) {
+            editor = new TextView(model, container, replica.name(), string);
+            element.insert(editor.element(), drawing);
+        }
+        drawing.flag("hidden", editor != null);
+        list.flag("hidden", editor != null);
+        if (editor != null) {
+            editor.show();
+        }
     }
 
     private void showRows() {

@@ -7,8 +7,8 @@ import java.util.List;
 
 /** Selects the panel to show: the first ones have buttons in a row, the others are in a list that opens on demand. */
 final class PickerView {
-    private static final int MOST_CELLS = 6;
-    private static final int CELLS_BESIDE_LIST = 5;
+    private static final int MOST_CELLS = 7;
+    private static final int CELLS_BESIDE_LIST = 6;
 
     private final DemoModel model;
     private final List<El> picks = new ArrayList<>();

@@ -3,17 +3,16 @@ package dev.thalweg.web.sheet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The panels of the demo in the order of the picker. */
 public final class Panels {
     /** The panels whose objects every demo document contains, whichever version created it. */
     private static final List<Panel<?>> COMMON = List.of(new MapPanel(), new CounterPanel(), new PnCounterPanel(),
             new OrMapPanel(), new ClaimsPanel());
-    private static final List<Panel<?>> ALL = Stream.concat(COMMON.stream(),
-            Stream.of(new DirectoryPanel(), new CellPanel(), new RegisterPanel(), new QueuePanel(), new TaskPanel(),
-                    new PactPanel(), new GCounterPanel(), new GSetPanel(), new TwoPhaseSetPanel(), new OrSetPanel()))
-            .toList();
+    private static final List<Panel<?>> ALL = List.of(COMMON.get(0), new TextPanel(), COMMON.get(1), COMMON.get(2),
+            COMMON.get(3), COMMON.get(4), new DirectoryPanel(), new CellPanel(), new RegisterPanel(), new QueuePanel(),
+            new TaskPanel(), new PactPanel(), new GCounterPanel(), new GSetPanel(), new TwoPhaseSetPanel(),
+            new OrSetPanel());
 
     private Panels() {}
 
