@@ -15,12 +15,14 @@ const sidebar = [
     page("Concepts", "concepts"),
     page("Offline and reconnecting", "offline"),
     page("Stores on devices", "stores"),
+    page("Texts in editors", "editors"),
     page("Glossary", "glossary"),
   ]),
   section("Service documents", [
     page("SharedMap", "data/map"),
     page("SharedDirectory", "data/directory"),
     page("SharedCell", "data/cell"),
+    page("SharedString", "data/string"),
     page("SharedCounter", "data/counter"),
     page("OR-map", "data/or-map"),
     page("OR-set", "data/or-set"),
@@ -65,6 +67,7 @@ const sidebar = [
   section("Reference", [
     javadoc,
     page("JavaScript API", "javascript-api"),
+    page("JavaScript API: full", "javascript-api-full"),
     page("JavaScript API: local-first", "javascript-api-local"),
   ], false),
   section("Specifications", [
