@@ -158,9 +158,10 @@ export function stringCommands(client) {
       if (!member.held) await member.container.deltaManager.inbound.pause();
       member.held = true;
     },
-    // From now on, the minimum sequence number is 0 for this client, so it keeps all removed text.
+    // From now on, the minimum sequence number stands still for this client, so it keeps all removed text.
     stringKeepRemoved({ doc }) {
-      members.get(doc).container.deltaManager.inbound.on("push", (message) => (message.minimumSequenceNumber = 0));
+      const { inbound, minimumSequenceNumber } = members.get(doc).container.deltaManager;
+      inbound.on("push", (message) => (message.minimumSequenceNumber = minimumSequenceNumber));
     },
     stringDisconnect: ({ doc }) => members.get(doc).container.disconnect(),
     // Returns the client's id when it is connected and its edits are acknowledged.

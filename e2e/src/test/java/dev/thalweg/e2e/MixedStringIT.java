@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,13 +26,11 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Random runs in which Thalweg's and Fluid's clients edit a SharedString through the service; see {@link StringRun}.
- * {@code -Dthalweg.strings=N} sets the number of documents, and {@code -Dthalweg.fuzz.seed=N} the seed of the first.
+ * {@code -Dthalweg.strings=N} sets the number of documents, and {@code -Dthalweg.strings.seeds=A,B} selects some.
  * Each run that does not end equal leaves a report in {@code e2e/target/strings}.
  */
 @Tag("interop")
 class MixedStringIT {
-    private static final int DOCUMENTS = Integer.getInteger("thalweg.strings", 8);
-    private static final int FIRST_SEED = Integer.getInteger("thalweg.fuzz.seed", 1);
     private static final int AT_A_TIME = 6;
 
     @Test
@@ -47,7 +46,7 @@ class MixedStringIT {
                 ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
             summaries.start(server, store);
             var setting = new StringRun.Setting("http://127.0.0.1:" + server.port(), store, summaries, machine, stock);
-            for (Future<Result> run : IntStream.range(FIRST_SEED, FIRST_SEED + DOCUMENTS)
+            for (Future<Result> run : seeds()
                     .mapToObj(seed -> threads.submit(() -> new StringRun(setting, seed).play())).toList()) {
                 Result result = run.get();
                 results.add(result);
@@ -60,7 +59,13 @@ class MixedStringIT {
         }
         assertThat(ending(results, Verdict.DIVERGED)).as("see %s", reports).isEmpty();
         assertThat(ending(results, Verdict.EQUAL)).as("runs in which all clients agree")
-                .hasSizeGreaterThanOrEqualTo(DOCUMENTS / 2);
+                .hasSizeGreaterThanOrEqualTo(results.size() / 2);
+    }
+
+    private static IntStream seeds() {
+        String selected = System.getProperty("thalweg.strings.seeds");
+        return selected == null ? IntStream.rangeClosed(1, Integer.getInteger("thalweg.strings", 8))
+                : Arrays.stream(selected.split(",")).mapToInt(Integer::parseInt);
     }
 
     private static String outcomes(List<Result> results) {

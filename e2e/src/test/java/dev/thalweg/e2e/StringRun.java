@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Editors of Fluid that end differently have read the same log as the reference, so that is a defect of Fluid.
  *
  * <p>Fluid forgets an obliterate when it discards removed text at one of its ends, so its result can depend on when the
- * minimum sequence number advances. Runs with obliterates have a second reference, for which it never does. If the two
- * differ, Thalweg's reader must end like one of them.
+ * minimum sequence number advances. In runs with obliterates, the reference and Fluid's readers of Thalweg's summaries
+ * each have a twin for which it never does. Either the reader or its twin must end like Thalweg's.
  */
 final class StringRun {
     /** What all runs share. The service writes a summary for each operation that {@code summaries} is told of. */
@@ -78,7 +78,6 @@ final class StringRun {
     private final Client reference;
     private final Client ownReader;
     private final JavaStringMember observer;
-    private @Nullable Client keepingReference;
     /* Fluid's reader of the summary that Fluid has written. */
     private @Nullable Client summaryReader;
     private String id = "";
@@ -96,6 +95,7 @@ final class StringRun {
         final StringMember member;
         /* The reader of Fluid's summary, if this client was loaded after that was written. */
         @Nullable Client descent;
+        @Nullable Client twin;
         String clientId = "";
         boolean held;
         boolean offline;
@@ -114,6 +114,10 @@ final class StringRun {
         boolean agrees() {
             // A client that has closed has no end.
             return Objects.equals(end, reference.end);
+        }
+
+        boolean forgot() {
+            return twin != null && !agrees() && twin.agrees();
         }
 
         boolean misled() {
@@ -158,12 +162,7 @@ final class StringRun {
         id = creator.member.create("abcdefghijkl");
         load(reference);
         load(ownReader);
-        if (options.contains(OBLITERATE)) {
-            Client keeping = new Client(Kind.FLUID, false);
-            load(keeping);
-            ((StockStringMember) keeping.member).keepRemoved();
-            keepingReference = keeping;
-        }
+        loadTwin(reference);
         editors.add(creator);
         resume(creator);
         join(creator.kind == Kind.FLUID ? Kind.THALWEG : Kind.FLUID);
@@ -244,6 +243,16 @@ final class StringRun {
         client.member.open(id, summarized);
     }
 
+    private void loadTwin(Client reader) {
+        if (options.contains(OBLITERATE)) {
+            Client twin = new Client(Kind.FLUID, false);
+            load(twin);
+            catchUp(twin);
+            ((StockStringMember) twin.member).keepRemoved();
+            reader.twin = twin;
+        }
+    }
+
     private void summarize(Kind writer) {
         // The service writes no summary without a new operation.
         Client editor = editors.get(random.nextInt(editors.size()));
@@ -269,6 +278,9 @@ final class StringRun {
             summaryReader = reader;
         }
         load(reader);
+        if (writer != Kind.FLUID) {
+            loadTwin(reader);
+        }
         load(new Client(Kind.THALWEG, false));
         if (random.nextBoolean()) {
             join(anyKind());
@@ -317,11 +329,12 @@ final class StringRun {
     private Result judge(@Nullable String interruption) {
         List<Client> different = clients.stream().filter(client -> !client.agrees()).toList();
         String names = different.stream().map(client -> client.name).toList().toString();
-        if (keepingReference != null && !keepingReference.agrees()) {
-            boolean explained = ownReader.agrees() || Objects.equals(ownReader.end, keepingReference.end);
+        if (reference.twin != null && !reference.twin.agrees()) {
+            boolean explained = ownReader.agrees() || Objects.equals(ownReader.end, reference.twin.end);
             return result(explained ? Verdict.FLUID_FORGETS_OBLITERATE : Verdict.DIVERGED, names);
         }
-        if (different.stream().anyMatch(client -> !client.misled() && !(client.kind == Kind.FLUID && client.writes))) {
+        if (different.stream().anyMatch(
+                client -> !client.misled() && !client.forgot() && !(client.kind == Kind.FLUID && client.writes))) {
             return result(Verdict.DIVERGED, names);
         }
         if (reference.failure != null) {
@@ -333,7 +346,8 @@ final class StringRun {
                     "an operation of " + (sender == null ? "nobody" : sender.name) + " closes the reference");
         }
         if (!different.isEmpty()) {
-            return result(Verdict.FLUID_DISAGREES, names);
+            boolean forgot = different.stream().anyMatch(Client::forgot);
+            return result(forgot ? Verdict.FLUID_FORGETS_OBLITERATE : Verdict.FLUID_DISAGREES, names);
         }
         return interruption == null ? result(Verdict.EQUAL, "") : result(Verdict.DIVERGED, interruption);
     }
