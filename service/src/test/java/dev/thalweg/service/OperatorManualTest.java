@@ -132,6 +132,13 @@ class OperatorManualTest {
         startLoadBalancer(ports);
         String url = "http://127.0.0.1:" + port;
         createTenantAndOwner();
+        // The other nodes learn of a new tenant within seconds.
+        for (int node : ports) {
+            try (ThalwegClient client = client(node, login(url))) {
+                await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
+                        .untilAsserted(() -> get(client.open("first", VOTES)));
+            }
+        }
 
         try (ThalwegClient ada = client(port, login(url)); ThalwegClient phone = client(ports.get(1), login(url))) {
             SharedDocument<SharedCounter> plan = get(ada.open("plan", VOTES));
