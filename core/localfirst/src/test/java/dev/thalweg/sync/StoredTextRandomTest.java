@@ -104,7 +104,7 @@ class StoredTextRandomTest {
             }
             existing.removeAll(words(text));
             existing.removeAll(reported);
-            // An application that is told of a deletion is not offered the edits that the service had.
+            // An application that learns of a deletion is not offered the edits that the service had.
             for (Tab tab : tabs) {
                 if (tab.closedBy != null && tab.closedBy.code() == SyncSession.DELETED) {
                     words(tab.text.text()).stream().filter(arrived::contains).forEach(existing::remove);

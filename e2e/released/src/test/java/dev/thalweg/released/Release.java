@@ -47,7 +47,7 @@ record Release(Path folder, JsonObject manifest) {
         }
     }
 
-    /** Copies a file, a folder or the contents of a zip file, because whoever opens one may write to it. */
+    /** Copies a file, a folder or the contents of a zip file, because opening one may change it. */
     static Path copy(Path from, Path directory) throws IOException {
         if (from.toString().endsWith(".zip")) {
             try (FileSystem zip = FileSystems.newFileSystem(from)) {

@@ -15,7 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * even if the server's configuration says otherwise. Thread-safe.
  */
 final class Connections {
-    /** Is told about each new connection. */
+    /** Is notified of each new connection. */
     @FunctionalInterface
     interface Observer {
         /** @param server differs for another server, and after a restart */
