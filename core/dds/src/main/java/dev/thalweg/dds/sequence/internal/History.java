@@ -68,7 +68,8 @@ public final class History {
             List<Author> removals = new ArrayList<>(0);
             for (Link link = run.removals; link != null; link = link.next) {
                 if (!link.stamp.pending()) {
-                    removals.add(author(link.stamp));
+                    // The links start with the newest, and loaded removals of a run have equal sequence numbers.
+                    removals.add(0, author(link.stamp));
                 }
             }
             removals.sort((one, other) -> one.sequenceNumber() - other.sequenceNumber());
