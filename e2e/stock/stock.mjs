@@ -21,6 +21,9 @@ import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";
 import { kinds } from "./kinds.mjs";
 import { stringCommands } from "./strings.mjs";
 
+// Fluid logs failed assertions with console.log, which would end up among the results.
+console.log = console.error;
+
 const requests = [];
 const documents = new Map();
 

@@ -159,8 +159,11 @@ export function stringCommands(client) {
       member.held = true;
     },
     // From now on, the minimum sequence number stands still for this client, so it keeps all removed text.
-    stringKeepRemoved({ doc }) {
-      const { inbound, minimumSequenceNumber } = members.get(doc).container.deltaManager;
+    async stringKeepRemoved({ doc }) {
+      const member = members.get(doc);
+      // While it connects, it may receive a message twice, and requires both to be equal.
+      await member.until(() => member.container.connectionState === ConnectionState.Connected);
+      const { inbound, minimumSequenceNumber } = member.container.deltaManager;
       inbound.on("push", (message) => (message.minimumSequenceNumber = minimumSequenceNumber));
     },
     stringDisconnect: ({ doc }) => members.get(doc).container.disconnect(),

@@ -15,6 +15,7 @@ import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SequenceInterval;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringEdit;
+import dev.thalweg.dds.string.StringEvent;
 import dev.thalweg.dds.string.WriteOption;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.SocketIoServiceFactory;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Thalweg's client in a {@link StringRun}. */
@@ -180,6 +182,15 @@ final class JavaStringMember implements StringMember {
                 container.dispose();
             }
         }));
+    }
+
+    /** Makes an edit in a listener, whenever another client has changed the text. */
+    void afterRemoteEdits(Consumer<SharedString> edit) {
+        get(machine.run(() -> string().subscribe(event -> {
+            if (event instanceof StringEvent.SequenceDelta delta && !delta.local()) {
+                edit.accept(string());
+            }
+        })));
     }
 
     /** Waits for a condition, which is checked after each event of the container. */

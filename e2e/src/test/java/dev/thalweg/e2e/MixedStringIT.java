@@ -2,8 +2,12 @@ package dev.thalweg.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.string.Side;
 import dev.thalweg.e2e.StringRun.Result;
 import dev.thalweg.e2e.StringRun.Verdict;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -19,7 +23,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,6 +66,33 @@ class MixedStringIT {
         assertThat(ending(results, Verdict.DIVERGED)).as("see %s", reports).isEmpty();
         assertThat(ending(results, Verdict.EQUAL)).as("runs in which all clients agree")
                 .hasSizeGreaterThanOrEqualTo(results.size() / 2);
+    }
+
+    @Test
+    void fluidReadsEditsThatAListenerMakesDuringItsBatch() throws Exception {
+        try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
+                new MemoryStore());
+                StockClient stock = StockClient.start(server.port(), "string-listener");
+                JvmPlatform machine = new JvmPlatform()) {
+            var ada = new JavaStringMember(machine, "http://127.0.0.1:" + server.port(), List.of(), true);
+            var ben = new StockStringMember(stock, "ben", List.of(), true);
+            ben.open(ada.create("ab"), 0);
+            ada.resume();
+            ben.resume();
+            ada.afterRemoteEdits(string -> string.insertText(string.getText().indexOf('b'), "!"));
+
+            ben.edit(Stream.of("X", "Y", "Z").map(text -> new StringTurns.Edit("insert", 0, Side.BEFORE, 0,
+                    Side.BEFORE, text, "", JsonObject.EMPTY)).toList());
+            ben.resume();
+            ada.state(ben.sequenceNumber());
+            ada.resume();
+
+            JsonObject his = ben.state(ada.sequenceNumber());
+            assertThat(his.array("units").values().stream().map(unit -> ((JsonString) ((JsonArray) unit).get(0)).value())
+                    .collect(Collectors.joining())).isEqualTo("ZYXa!!!b");
+            assertThat(ada.state(0)).isEqualTo(his);
+            assertThat(ada.log).as("an empty group").anyMatch(message -> message.toString().contains(":[]"));
+        }
     }
 
     private static IntStream seeds() {
