@@ -9,8 +9,12 @@ import java.util.regex.Pattern;
 public sealed interface Place {
     /** A folder. */
     record Folder(Path path) implements Place {
-        /* A URL with any scheme, also in quotes or with the slashes that Path leaves, or a connection string of psql. */
+        /*
+         * A URL with any scheme or none, also in quotes or with the slashes that Path leaves, a connection string of psql,
+         * or a folder of another machine as scp names it.
+         */
         private static final Pattern DATABASE = Pattern.compile("(?is)[\\s\"']*([a-z][a-z0-9+.-]+:/.*|jdbc:.*"
+                + "|([\\w.-]+@)?[\\w.-]{2,}:([/~]|\\d{4,5}/).*"
                 + "|[^/\\\\]+:[^/\\\\]*@.*|(host|hostaddr|dbname|user|password|service)\\s*=.*)");
 
         /**
@@ -23,9 +27,7 @@ public sealed interface Place {
                 throw new IllegalArgumentException("The name of a folder must not be empty");
             }
             if (DATABASE.matcher(name).matches()) {
-                throw new IllegalArgumentException("'"
-                        + PostgresUrl.withoutPassword(name).replaceFirst("(?s):[^/].*@", ":…@")
-                                .replaceFirst("(?is)(password\\s*=).*", "$1…")
+                throw new IllegalArgumentException("'" + PostgresUrl.masked(name)
                         + "' is not the name of a folder. Where a database is possible, it must be like"
                         + " postgresql://db.example.org/thalweg. If you mean a folder, write ./ before its name");
             }

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
+import org.postgresql.PGProperty;
 
 /**
  * The URL of a PostgreSQL database, as the JDBC driver ({@code jdbc:postgresql:}) or as psql and hosting services write
@@ -38,9 +39,17 @@ public record PostgresUrl(String jdbc, @Nullable String password) {
         return SCHEME.matcher(text).lookingAt();
     }
 
-    /** Returns any text without what could be the password of a URL. */
+    /** Returns a valid URL without its passwords. */
     public static String withoutPassword(String text) {
         return text.replaceAll("(?i)(password=)[^&]*", "$1…").replaceFirst("(?s)(:/+).*@", "$1…@");
+    }
+
+    /** Returns a text that was rejected, without anything that could be a part of a password. */
+    public static String masked(String text) {
+        return withoutPassword(text.replaceFirst("(?is)(password\\s*=).*", "$1…"))
+                // A login without a scheme, and one without a host.
+                .replaceFirst("(?s)^(?!jdbc:\\w+:/)([^:]*:)[^/].*@", "$1…@")
+                .replaceFirst("(://[^:/@\\[]*:)(?!\\d+([/,?]|$))[^@]*$", "$1…");
     }
 
     /**
@@ -60,15 +69,20 @@ public record PostgresUrl(String jdbc, @Nullable String password) {
         if (url == null || url.jdbc.contains("@") || Driver.parseURL(url.jdbc, null) == null) {
             throw new IllegalArgumentException("The URL of a database must be like"
                     + " jdbc:postgresql://db.example.org/thalweg or postgresql://user@db.example.org:5432/thalweg, with"
-                    + " special characters percent-encoded, was '" + withoutPassword(text) + "'");
+                    + " special characters percent-encoded, was '" + masked(text) + "'");
         }
         return url;
     }
 
-    private static PostgresUrl ofDriver(String text) {
+    /* Returns null if a part of a password would remain in the URL, which is logged. */
+    private static @Nullable PostgresUrl ofDriver(String text) {
         Matcher password = PASSWORD.matcher(text);
         if (!password.find()) {
-            return new PostgresUrl(text, null);
+            return text.matches("(?is)[^?]*password=.*") ? null : new PostgresUrl(text, null);
+        }
+        String next = text.substring(password.end()).split("[=&]", 2)[0];
+        if (!next.isEmpty() && PGProperty.forName(next) == null) {
+            return null;
         }
         String value = URLDecoder.decode(password.group(1), StandardCharsets.UTF_8);
         return new PostgresUrl(password.replaceAll("").replaceFirst("[?&]$", ""), value);

@@ -46,6 +46,15 @@ class PostgresUrlTest {
                 .hasMessageContaining("must be like jdbc:postgresql:").hasMessageNotContaining("secret").hasNoCause();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ada:secret@db/app", "host=db password = secret", "Host=db;Password=a&secret;Port=1",
+        "postgres://db/app?password=a&secret", "jdbc:postgresql://db/app?password=a&secret", "postgres://ada:secret",
+        "postgres://ada:secret/app", "jdbc:postgresql://db/app;password=secret"})
+    void errorsDoNotShowAMisplacedPassword(String text) {
+        assertThatThrownBy(() -> PostgresUrl.parse(text)).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("must be like jdbc:postgresql:").hasMessageNotContaining("secret");
+    }
+
     @Test
     void settingsNeverShowPasswords() {
         assertThat(new PostgresSettings("postgres://db/app?sslpassword=secret", "ada", "secret"))
