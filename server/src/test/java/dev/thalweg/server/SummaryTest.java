@@ -206,6 +206,14 @@ class SummaryTest extends OneDocument {
     }
 
     @Test
+    void theNameOfARefCannotContainNul() throws Exception {
+        HttpResponse<String> response = server.post("/repos/tinylicious/git/refs", token,
+                JsonObject.builder().put("ref", "refs/heads/a\0b").put("sha", latest().string("sha")).build().toJson());
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("NUL");
+    }
+
+    @Test
     void anInvalidUploadIsRejected() throws Exception {
         assertThat(tree(entry("a", "tree", "1".repeat(40))).statusCode()).isEqualTo(400);
         assertThat(tree(entry("a", "blob", "/no/such")).statusCode()).isEqualTo(400);
