@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.service.copy.JournalSnapshot;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryNode;
@@ -22,9 +23,11 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,12 +151,46 @@ class AdminCommandsTest {
         assertThat(missing).doesNotExist();
         for (String url : List.of("mysql://ada:hunter2@127.0.0.1/db", "postgres:/ada:hunter2@127.0.0.1/db",
                 "\"postgres://ada:hunter2@127.0.0.1/db\"", "host=127.0.0.1 password = hunter2",
-                "ada:hunter2@127.0.0.1/db")) {
+                "ada:hunter2@127.0.0.1/db", "ada@127.0.0.1:/backup", "127.0.0.1:5432/thalweg")) {
             assertThat(ends(2, "copy", folder.resolve("data"), url)).doesNotContain("hunter2");
             assertThat(ends(2, "backup", folder.resolve("data"), url)).doesNotContain("hunter2");
             assertThat(ends(2, "--data", url)).doesNotContain("hunter2");
         }
         assertThat(ends(2, "backup", folder.resolve("data"), "")).contains("must not be empty");
+    }
+
+    @Test
+    void exportsThroughALinkAndOnlyToFiles() throws Exception {
+        Path data = folder.resolve("data");
+        Path file = Files.writeString(folder.resolve("plan.json"), "earlier");
+        Path link = Files.createSymbolicLink(folder.resolve("latest.json"), file);
+        ends(0, "export", data, PLAN, link);
+        assertThat(link).isSymbolicLink();
+        assertThat(file).content().contains("thalweg-document");
+        assertThat(ends(2, "export", data, PLAN, data)).contains(data + " is not a regular file");
+    }
+
+    @Test
+    void changesNoBackupThroughALink() throws Exception {
+        Path backup = folder.resolve("backup");
+        ends(0, "backup", folder.resolve("data"), backup);
+        Path link = Files.createSymbolicLink(folder.resolve("link"), backup.resolve("thalweg-generation-1"));
+        assertThat(ends(1, "delete", link, PLAN)).contains("is a backup");
+        ends(0, "verify", backup);
+    }
+
+    /* Checks the permissions of the copy, because root can open every file. */
+    @Test
+    void readsAWriteProtectedJournal() throws Exception {
+        Path journal = folder.resolve("data/local-first");
+        Path temporary = Files.createDirectory(folder.resolve("temporary"));
+        assertThat(journal.resolve("journal.1").toFile().setReadOnly()).isTrue();
+        try (JournalSnapshot snapshot = JournalSnapshot.open(journal, temporary, (description, incomplete) -> {
+        }); Stream<Path> copies = Files.walk(temporary)) {
+            assertThat(snapshot.streams("")).containsExactly("acme/notes");
+            assertThat(copies.filter(file -> file.endsWith("journal.1"))).singleElement().satisfies(
+                    file -> assertThat(Files.getPosixFilePermissions(file)).contains(PosixFilePermission.OWNER_WRITE));
+        }
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -156,7 +157,8 @@ class BackupTest {
     void needsOnlyARoleThatReads() throws Exception {
         Place source = StoredService.filled(StoredService.place("database", live), 1);
         execute(source, "CREATE ROLE saving LOGIN", "ALTER ROLE saving SET default_transaction_read_only = on",
-                "GRANT USAGE ON SCHEMA thalweg TO saving", "GRANT SELECT ON ALL TABLES IN SCHEMA thalweg TO saving");
+                "GRANT USAGE ON SCHEMA thalweg TO saving", "GRANT SELECT ON ALL TABLES IN SCHEMA thalweg TO saving",
+                "REVOKE SELECT ON thalweg.cluster_node FROM saving");
         Map<String, String> login = Map.of("THALWEG_DATABASE_USER", "saving");
         CommandResult saved = CommandResult.of(login, "backup", source.toString().replace("jdbc:", ""), backup);
         assertThat(saved.output()).contains(EVERYTHING);
@@ -236,6 +238,46 @@ class BackupTest {
         ends(1, "backup", source, rescue);
         assertThat(ends(1, "backup", source, rescue)).contains("but not what is damaged");
         assertThat(ends(1, "restore", rescue, folder.resolve("restored"))).contains(description, "Restored", "1 user");
+    }
+
+    @Test
+    void namesTheLostPartsOfAFolder() throws Exception {
+        Place source = filledFolder(1);
+        Path away = folder.resolve("away");
+        int backups = 0;
+        for (String loss : List.of("local-first missing", "local-first empty", "local-first link",
+                "accounts.sqlite empty", "accounts.sqlite link")) {
+            Path part = live.resolve(loss.substring(0, loss.indexOf(' ')));
+            Files.move(part, away);
+            if (loss.endsWith("link")) {
+                Files.createSymbolicLink(part, folder.resolve("unmounted"));
+            } else if (loss.endsWith("empty")) {
+                var unused = Files.isDirectory(away) ? Files.createDirectory(part) : Files.createFile(part);
+            }
+            assertThat(ends(1, "verify", source)).as(loss).contains("Damaged: " + part);
+            assertThat(ends(1, "backup", source, folder.resolve("backup" + backups++))).as(loss)
+                    .contains("Damaged: " + part, "but not what is damaged");
+            Files.deleteIfExists(part);
+            Files.move(away, part);
+        }
+        assertThat(ends(0, "verify", source)).contains(EVERYTHING);
+    }
+
+    @Test
+    void aBackupOfABackupKeepsItsTimeAndReplacesNoLaterOne() throws Exception {
+        Place source = filledFolder(1);
+        Path earlier = folder.resolve("earlier");
+        ends(0, "backup", source, earlier);
+        String description = ends(0, "verify", earlier);
+        long second = Instant.now().getEpochSecond();
+        await().atMost(Duration.ofSeconds(60)).until(() -> Instant.now().getEpochSecond() > second);
+        ends(0, "backup", earlier, backup);
+        assertThat(ends(0, "verify", backup)).isEqualTo(description);
+
+        ends(0, "backup", source, backup);
+        Map<Path, Integer> later = files(backup);
+        assertThat(ends(1, "backup", earlier, backup)).contains("the source is an earlier backup");
+        assertThat(files(backup)).isEqualTo(later);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.service.copy.internal.JournalDamage;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +79,7 @@ public final class JournalSnapshot implements BlockingJournal {
                     throw e;
                 }
                 delete(copy);
-                Files.createDirectory(copy);
+                PrivateFolder.prepare(copy);
             }
         }
     }

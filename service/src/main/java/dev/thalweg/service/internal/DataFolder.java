@@ -40,11 +40,20 @@ public final class DataFolder {
 
     /** Throws if a folder is a backup or has the files of one, which a change would invalidate. */
     public static void requireNoBackup(Path folder) throws StoreException {
-        Path absolute = folder.toAbsolutePath().normalize();
+        Path absolute = real(folder);
         if (isBackup(folder) || String.valueOf(absolute.getFileName()).startsWith(GENERATION)
                 && isBackup(absolute.resolve("..").normalize())) {
             throw new StoreException(folder + " is a backup, which must not be changed. The command restore creates"
                     + " the data of a service from it");
+        }
+    }
+
+    private static Path real(Path folder) {
+        try {
+            return folder.toRealPath();
+        } catch (IOException e) {
+            // It does not exist yet, or opening it will fail.
+            return folder.toAbsolutePath().normalize();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.postgres.internal.SharedTransaction;
 import java.sql.Connection;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -21,6 +22,15 @@ class PostgresDatabaseTest {
         return Flyway.configure().dataSource(plain(with(settings, "currentSchema=" + schema))).schemas(schema)
                 .table("document_migration").locations("classpath:dev/thalweg/service/postgres/migrations")
                 .baselineOnMigrate(true).baselineVersion("0").ignoreMigrationPatterns(new String[0]).load();
+    }
+
+    /* A backup leaves its transaction idle while it writes its files and computes their checksums. */
+    @Test
+    void theTransactionOfABackupCanBeIdle() throws Exception {
+        DataSource impatient = plain(with(TestDatabase.create(), "options=-cidle_in_transaction_session_timeout%3D1h"));
+        try (SharedTransaction backup = SharedTransaction.snapshot(impatient)) {
+            assertThat(query(backup.connection(), "SHOW idle_in_transaction_session_timeout")).isEqualTo("0");
+        }
     }
 
     @Test

@@ -109,6 +109,11 @@ public final class Backup {
 
     private Manifest copy(Snapshot snapshot, String created) throws StoreException, IOException, SQLException {
         Manifest previous = previous();
+        // The copy of a backup is as old as its data.
+        Manifest original = snapshot.manifest();
+        if (original != null && previous != null && original.created().compareTo(previous.created()) < 0) {
+            throw kept(previous, "the source is an earlier backup");
+        }
         Path data = unfinished.resolve("data");
         PrivateFolder.prepare(data);
         ServiceData from = snapshot.source(unfinished);
@@ -138,8 +143,9 @@ public final class Backup {
         Files.deleteIfExists(data.resolve(DataFolder.LOCAL_FIRST).resolve("lock"));
         int last = names().stream().filter(GENERATION.asMatchPredicate())
                 .mapToInt(name -> Integer.parseInt(name.substring(DataFolder.GENERATION.length()))).max().orElse(0);
-        return new Manifest(created, source.toString(), serviceId, last + 1, contents, report.damage(),
-                Manifest.checksums(data));
+        return new Manifest(original == null ? created : original.created(),
+                original == null ? source.toString() : original.source(), serviceId, last + 1, contents,
+                report.damage(), Manifest.checksums(data));
     }
 
     private @Nullable Manifest previous() throws IOException, StoreException {

@@ -135,6 +135,9 @@ public final class Snapshot implements AutoCloseable {
                     AccountTables.exist(connection) ? connection : null);
         }
         Path data = Objects.requireNonNull(folder);
+        if (manifest == null) {
+            checkParts(data);
+        }
         BlockingJournal journal = closedLater(
                 JournalSnapshot.open(data.resolve(DataFolder.LOCAL_FIRST), temporary, (description, incomplete) -> {
                     if (!incomplete || stopped) {
@@ -148,6 +151,21 @@ public final class Snapshot implements AutoCloseable {
                     accounts != null && AccountTables.exist(accounts) ? accounts : null);
         } catch (SQLException e) {
             throw new StoreException("cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /* A part that is lost would otherwise look like one that was never used. */
+    private void checkParts(Path data) throws IOException {
+        Path accounts = data.resolve(DataFolder.ACCOUNTS);
+        Path localFirst = data.resolve(DataFolder.LOCAL_FIRST);
+        // A service creates its journal before its accounts.
+        boolean hasAccounts = Files.exists(accounts);
+        String[] journal = localFirst.toFile().list();
+        if ((hasAccounts || Files.isSymbolicLink(localFirst)) && (journal == null || journal.length == 0)) {
+            report.damaged(localFirst + " is missing, empty or unreadable");
+        }
+        if (hasAccounts ? Files.size(accounts) == 0 : Files.isSymbolicLink(accounts)) {
+            report.damaged(accounts + (hasAccounts ? " is empty" : " is a link to a missing file"));
         }
     }
 

@@ -39,8 +39,13 @@ final class ExportCommand extends AdminCommand {
     int run() throws StoreException, ProtocolException, IOException, SQLException {
         DocumentKey key = document(document);
         Report report = report();
+        // Renaming would replace a device or a link itself.
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(file + " is not a regular file");
+        }
+        Path finished = Files.exists(file) ? file.toRealPath() : file;
         // A file with the other name is complete.
-        Path unfinished = Path.of(file + ".part");
+        Path unfinished = Path.of(finished + ".part");
         try (Snapshot from = Snapshot.open(place(source), report)) {
             try (Writer output = Files.newBufferedWriter(unfinished)) {
                 if (values) {
@@ -50,7 +55,7 @@ final class ExportCommand extends AdminCommand {
                 }
             }
             from.requireUnchanged();
-            DataFolder.publish(unfinished, file);
+            DataFolder.publish(unfinished, finished);
         } finally {
             Files.deleteIfExists(unfinished);
         }

@@ -31,12 +31,14 @@ public final class SharedTransaction implements AutoCloseable {
         Connection connection = source.getConnection();
         try {
             connection.setAutoCommit(false);
-            if (snapshot) {
-                try (var statement = connection.createStatement()) {
+            try (var statement = connection.createStatement()) {
+                if (snapshot) {
                     // The query fixes the moment. Rows that a policy hides must be an error, and not be left out.
                     statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;"
                             + " SET LOCAL row_security = off; SELECT 1");
                 }
+                // The transaction is idle while files are read or written, which can take any time.
+                statement.execute("SET LOCAL idle_in_transaction_session_timeout = 0");
             }
             return new SharedTransaction(connection);
         } catch (SQLException e) {
