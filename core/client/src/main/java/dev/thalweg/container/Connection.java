@@ -229,10 +229,13 @@ final class Connection {
         open.delta.submit(messages);
     }
 
-    /** Sends a signal. Does nothing without a connection, or while it may lead to another document. */
+    /** Sends a signal. Does nothing without a connection, and waits while it may lead to another document. */
     void signal(String content, @Nullable String targetClientId) {
-        if (attempt != null && attempt.clientId != null && attempt.delta != null && !container.deltas.checking()) {
-            attempt.delta.signal(content, targetClientId);
+        Attempt open = attempt;
+        DeltaConnection delta = open == null ? null : open.delta;
+        if (open != null && open.clientId != null && delta != null) {
+            open.signals.add(() -> delta.signal(content, targetClientId));
+            open.sendSignals();
         }
     }
 
@@ -405,6 +408,7 @@ final class Connection {
     private final class Attempt implements DeltaListener {
         /* Whether a client with write access opened it as read-only. */
         private final boolean idle;
+        private final List<Runnable> signals = new ArrayList<>();
         private @Nullable DeltaConnection delta;
         private @Nullable String clientId;
         private double connectedAt;
@@ -477,11 +481,19 @@ final class Connection {
                 container.signals.received(signal);
             }
             if (attempt == this) {
+                container.deltas.connected(connected.clientId());
                 container.deltas.catchUp(connected.initialMessages());
             }
         }
 
+        void sendSignals() {
+            while (!signals.isEmpty() && !container.deltas.checking()) {
+                signals.remove(0).run();
+            }
+        }
+
         void proceed() {
+            sendSignals();
             if (writes && !joined) {
                 awaitJoin();
             } else if (!writes && !caughtUp) {

@@ -258,7 +258,13 @@ public final class Container {
      */
     public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
         requireWritable();
-        parts.blobs.upload(service(), bytes, outcome);
+        DocumentService document = service();
+        Runnable upload = () -> parts.blobs.upload(document, bytes, outcome);
+        if (deltas.checking()) {
+            history.ifSameDocument(document, outcome, upload);
+        } else {
+            upload.run();
+        }
     }
 
     /**

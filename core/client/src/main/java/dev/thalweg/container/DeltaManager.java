@@ -10,6 +10,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Delivers the messages of a document exactly once and in order. Messages can arrive early, twice, or not at all;
  * missing ones are read from the service's record, with one request at a time.
  *
- * <p>After a reconnect, no message is processed until the service has shown that it continues the same {@link History}.
+ * <p>On a new connection, no message is processed until the service has shown that it continues the same {@link History}.
  * The request for missed messages begins with the last processed one, so that this takes no additional round trip.
  */
 final class DeltaManager {
@@ -77,6 +78,8 @@ final class DeltaManager {
     private boolean checking;
     /* The highest sequence number that this connection has delivered, or 0. */
     private int newest;
+    /* This client's id while its first connection is not checked, unless the document turns out to have messages. */
+    private @Nullable String firstClient;
     private boolean diverged;
     private boolean stopped;
     private @Nullable Subscription retry;
@@ -130,7 +133,7 @@ final class DeltaManager {
             }
             int sequenceNumber = message.sequenceNumber();
             newest = Math.max(newest, sequenceNumber);
-            if (sequenceNumber == last + 1 && early.isEmpty() && !processing && ready()) {
+            if (sequenceNumber == last + 1 && early.isEmpty() && !processing && ready() && firstClient == null) {
                 process(message);
             } else if (sequenceNumber > last && (early.size() < MAX_EARLY || pauses > 0)) {
                 early.putIfAbsent(sequenceNumber, message);
@@ -139,6 +142,16 @@ final class DeltaManager {
             }
         }
         drain();
+    }
+
+    /** Called before {@link #catchUp} for a new connection, which may lead to another document than earlier requests. */
+    void connected(String clientId) {
+        if (history.last() != null) {
+            history.doubt();
+        } else if (history.confirmed()) {
+            // Only the summary could be compared, which would be an additional request for each new document.
+            firstClient = clientId;
+        }
     }
 
     /**
@@ -181,6 +194,7 @@ final class DeltaManager {
         early.clear();
         history.doubt();
         checking = true;
+        firstClient = null;
         newest = 0;
         gaps = 0;
         cancelRetry();
@@ -227,14 +241,29 @@ final class DeltaManager {
             return;
         }
         while (ready() && !early.isEmpty()) {
-            SequencedMessage next = early.remove(last + 1);
+            SequencedMessage next = early.get(last + 1);
             if (next == null) {
                 break;
             }
+            checking = firstClient != null && !isJoinOf(firstClient, next);
+            firstClient = null;
+            if (checking) {
+                fetch();
+                return;
+            }
+            early.remove(last + 1);
             process(next);
         }
         if (ready() && !early.isEmpty()) {
             fetch();
+        }
+    }
+
+    private static boolean isJoinOf(String clientId, SequencedMessage message) {
+        try {
+            return MessageBody.of(message) instanceof MessageBody.Join join && join.clientId().equals(clientId);
+        } catch (ProtocolException e) {
+            return false;
         }
     }
 
@@ -342,6 +371,7 @@ final class DeltaManager {
             }
         } else if (catchingUp && page.isEmpty()) {
             catchingUp = false;
+            firstClient = null;
             tries = 0;
             handler.caughtUp();
         } else if (catchingUp) {

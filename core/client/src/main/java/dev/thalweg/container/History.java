@@ -1,7 +1,10 @@
 package dev.thalweg.container;
 
+import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.Objects;
@@ -73,6 +76,21 @@ final class History {
                 && Objects.equals(one.clientId(), other.clientId())
                 && one.referenceSequenceNumber() == other.referenceSequenceNumber()
                 && one.minimumSequenceNumber() == other.minimumSequenceNumber();
+    }
+
+    /** Runs a task unless the document was deleted. Otherwise, or if that cannot be found out, the outcome fails. */
+    void ifSameDocument(DocumentService service, Outcome<?> outcome, Runnable task) {
+        service.latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, latest -> {
+            try {
+                if (latest != null && metadata.sameDocument(DocumentMetadata.read(latest.tree()))) {
+                    task.run();
+                } else {
+                    outcome.failed(Failure.permanent(Connection.GONE, "the document was deleted"));
+                }
+            } catch (ProtocolException e) {
+                outcome.failed(Failure.permanent(422, "the latest summary cannot be read: " + e.getMessage()));
+            }
+        }));
     }
 
     /** Returns whether the latest summary proves that the service has the state with which the container began. */

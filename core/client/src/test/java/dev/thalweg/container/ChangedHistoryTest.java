@@ -10,7 +10,9 @@ import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackBackup;
 import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.storage.Blobs;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -144,6 +146,73 @@ class ChangedHistoryTest {
         rig.recreate();
         returned(creator, Cause.RECREATED);
         assertThat(rig.operations()).isEmpty();
+    }
+
+    /* The successor has as many messages as the client has loaded, or more. No request fails, and no second passes. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 5})
+    void theFirstConnectionDoesNotLeadIntoASuccessor(int laterEdits) {
+        edit(first, "deleted", 1);
+        first.container.dispose();
+        LossyService slow = new LossyService(first);
+        slow.connects = new ArrayList<>();
+        assertThatItDoesNotWrite(load(slow, ContainerServices.WRITER), slow.connects, laterEdits);
+    }
+
+    @Test
+    void theFirstConnectionOfAClientWithoutMessagesDoesNotLeadIntoASuccessor() {
+        first.container.dispose();
+        rig.recreate();
+        LossyService slow = new LossyService(first);
+        slow.connects = new ArrayList<>();
+        assertThatItDoesNotWrite(load(slow, ContainerServices.WRITER), slow.connects, 1);
+    }
+
+    private void assertThatItDoesNotWrite(Peer late, List<Runnable> connects, int laterEdits) {
+        late.container.replaceWhenOutdated(replacements::add);
+        late.set("pending", 1);
+        rig.recreate();
+        Peer other = rig.join();
+        edit(other, "later", laterEdits);
+        other.container.dispose();
+        rig.service.settle();
+        while (!connects.isEmpty()) {
+            connects.remove(0).run();
+            rig.service.advance(2_000);
+        }
+        assertThat(rig.operations()).hasSize(laterEdits);
+        assertThat(replacements).extracting(Replacement::cause).containsExactly(Cause.RECREATED);
+    }
+
+    @Test
+    void signalsWaitUntilTheHistoryHasBeenChecked() {
+        Peer other = rig.join();
+        away(first);
+        first.container.subscribe(event -> {
+            if (event instanceof ContainerEvent.ConnectionChanged changed
+                    && changed.state() == ConnectionState.CATCHING_UP) {
+                first.container.signal("early", JsonValue.of(1));
+            }
+        });
+        first.container.connect();
+        rig.service.advance(1_000);
+        assertThat(other.events(ContainerEvent.SignalReceived.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDisconnectedClientUploadsBlobsOnlyToItsOwnDocument(boolean recreated) {
+        away(first);
+        if (recreated) {
+            rig.recreate();
+        }
+        byte[] bytes = {1, 2, 3};
+        first.container.uploadBlob(bytes, Outcome.ignored());
+        rig.service.settle();
+        RecordedOutcome<byte[]> read = new RecordedOutcome<>();
+        rig.service.link().open(rig.documentId).readBlob(Blobs.id(bytes), read);
+        rig.service.settle();
+        assertThat(read.value()).isEqualTo(recreated ? null : bytes);
     }
 
     @Test

@@ -9,11 +9,13 @@ import dev.thalweg.json.JsonWriter;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Connected;
+import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ final class LossyService {
     int deleted;
     /** The messages in the log tail of the latest summary. */
     List<SequencedMessage> logTail = List.of();
+    /** If this is set, connections are opened only when their task in the list is run. */
+    @Nullable
+    List<Runnable> connects;
     int requests;
     int concurrent;
     private int open;
@@ -57,7 +62,12 @@ final class LossyService {
 
             @Override
             public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
-                return service.connect(request, lossy(listener));
+                if (connects == null) {
+                    return service.connect(request, lossy(listener));
+                }
+                DelayedConnection delayed = new DelayedConnection();
+                connects.add(() -> delayed.opened.add(service.connect(request, lossy(listener))));
+                return delayed;
             }
 
             @Override
@@ -112,6 +122,25 @@ final class LossyService {
                 service.readBlob(id, outcome);
             }
         };
+    }
+
+    private static final class DelayedConnection implements DeltaConnection {
+        final List<DeltaConnection> opened = new ArrayList<>();
+
+        @Override
+        public void submit(List<DocumentMessage> batch) {
+            opened.get(0).submit(batch);
+        }
+
+        @Override
+        public void signal(String content, @Nullable String targetClientId) {
+            opened.get(0).signal(content, targetClientId);
+        }
+
+        @Override
+        public void close() {
+            opened.forEach(DeltaConnection::close);
+        }
     }
 
     private SummaryNode.Tree withLogTail(SummaryNode.Tree tree) {
