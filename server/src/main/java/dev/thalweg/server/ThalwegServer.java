@@ -253,7 +253,7 @@ public final class ThalwegServer implements AutoCloseable {
 
     /**
      * Completes accepted operations of a service document and disconnects its clients, for example before it is deleted.
-     * They try to connect again a second later.
+     * They try to connect again a second later, so call this method after a deletion, too.
      *
      * @param reason for people
      * @return completes when the document is not in memory any more

@@ -108,6 +108,8 @@ final class DocumentRoutes {
         existing(document);
         disconnect(document);
         store.delete(document);
+        // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
+        disconnect(document);
         opened.close(document);
         return Response.json(200, JsonObject.EMPTY);
     }

@@ -1,18 +1,22 @@
 package dev.thalweg.service.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.journal.FileJournal;
@@ -21,7 +25,9 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreWrite;
@@ -31,6 +37,8 @@ import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryStore;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -60,6 +68,7 @@ class ConsoleTest {
     Path folder;
 
     private final MemoryStore store = new MemoryStore();
+    private volatile Runnable beforeDeletion = () -> {};
     private Accounts accounts;
     private Console console;
     private QueuedJournal journal;
@@ -72,7 +81,18 @@ class ConsoleTest {
         accounts = Accounts.open(database, AccountOptions.DEFAULT.withAdministratorKey(KEY));
         FileJournal files = FileJournal.open(folder.resolve("local-first"), (file, from, length, reason) -> {
         });
-        console = new Console(accounts, store, Set.of("tinylicious"));
+        ManagedStore observed = (ManagedStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {ManagedStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("delete")) {
+                        beforeDeletion.run();
+                    }
+                    try {
+                        return method.invoke(store, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        console = new Console(accounts, observed, Set.of("tinylicious"));
         server = ThalwegServer.start(console.addTo(accounts.addTo(ServerSettings.of(ServerOptions.DEFAULT.withAddress(
                 "127.0.0.1", 0)))), store, outcomes -> {
                     journal = new QueuedJournal(files, outcomes);
@@ -233,6 +253,23 @@ class ConsoleTest {
             });
             SharedDocument<SharedCounter> created = client.open("poll", type).get(60, TimeUnit.SECONDS);
             assertThat(created.<Long>read(SharedCounter::value)).isZero();
+        }
+    }
+
+    @Test
+    void disconnectsAReaderThatConnectsDuringTheDeletion() throws Exception {
+        try (ThalwegClient client = ThalwegClient.at(server.address(), new InsecureTokenProvider("12345", "Ada"));
+                ThalwegClient reader = ThalwegClient.at(server.access(DocumentAccess.reader("tinylicious", "Bo")))) {
+            client.open("poll").get(60, TimeUnit.SECONDS).close();
+            SharedDocument<SharedMap> deleted = reader.open("poll").get(60, TimeUnit.SECONDS);
+            deleted.disconnect();
+            beforeDeletion = () -> {
+                deleted.connect();
+                await().atMost(60, TimeUnit.SECONDS).until(() -> deleted.connectionState() == ConnectionState.CONNECTED);
+            };
+            assertThat(send("DELETE", "api/console/documents/tinylicious/poll", KEY, "").statusCode()).isEqualTo(200);
+            assertThatThrownBy(() -> deleted.closed().get(60, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(
+                    ServiceException.class, e -> assertThat(e.failure().code()).isEqualTo(404));
         }
     }
 
