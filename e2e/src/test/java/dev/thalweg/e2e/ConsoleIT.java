@@ -289,6 +289,24 @@ class ConsoleIT {
     }
 
     @Test
+    void deletesALocalFirstDocumentAndTellsItsClient() throws Exception {
+        try (ThalwegClient client = client("tinylicious", "12345")) {
+            SharedDocument<RichText> draft = client.openText("draft").get(30, TimeUnit.SECONDS);
+            draft.edit(text -> text.insert(0, "Obsolete"));
+            draft.synced().get(30, TimeUnit.SECONDS);
+            // The page may ask for the contents once more.
+            browser.expect("status of 404");
+            Page page = console("local-first/tinylicious/draft");
+            assertThat(page.locator(".object dd")).hasText("Obsolete");
+            click(page, "Delete…");
+            page.getByLabel("Type the name to confirm").fill("draft");
+            click(page, "Delete document");
+            assertThat(heading(page)).hasText("Documents");
+            assertThatThrownBy(() -> draft.closed().get(60, TimeUnit.SECONDS)).hasMessageContaining("deleted");
+        }
+    }
+
+    @Test
     void ownersSeeTheirTenantAndViewersNothing() {
         Page page = console("tenants");
         createTenant(page, "river-trust", MARKUP);
