@@ -88,8 +88,10 @@ class MixedStringIT {
             ada.resume();
 
             JsonObject his = ben.state(ada.sequenceNumber());
-            assertThat(his.array("units").values().stream().map(unit -> ((JsonString) ((JsonArray) unit).get(0)).value())
-                    .collect(Collectors.joining())).isEqualTo("ZYXa!!!b");
+            assertThat(
+                    his.array("units").values().stream().map(unit -> ((JsonString) ((JsonArray) unit).get(0)).value())
+                            .collect(Collectors.joining()))
+                    .isEqualTo("ZYXa!!!b");
             assertThat(ada.state(0)).isEqualTo(his);
             assertThat(ada.log).as("an empty group").anyMatch(message -> message.toString().contains(":[]"));
         }

@@ -94,13 +94,17 @@ final class StringRun {
         final boolean writes;
         final StringMember member;
         /* The reader of Fluid's summary, if this client was loaded after that was written. */
-        @Nullable Client descent;
-        @Nullable Client twin;
+        @Nullable
+        Client descent;
+        @Nullable
+        Client twin;
         String clientId = "";
         boolean held;
         boolean offline;
-        @Nullable JsonValue end;
-        @Nullable String failure;
+        @Nullable
+        JsonValue end;
+        @Nullable
+        String failure;
 
         Client(Kind kind, boolean writes) {
             this.kind = kind;

@@ -130,8 +130,9 @@ public final class ThalwegServer implements AutoCloseable {
             return start(options, store, folder);
         }
         if (!(store instanceof MemoryStore)) {
-            LOG.log(System.Logger.Level.WARNING, "Local-first documents are kept in memory and are lost when the service"
-                    + " stops, because {0} has no folder for them. Pass a journal to ThalwegServer.start to store them.",
+            LOG.log(System.Logger.Level.WARNING,
+                    "Local-first documents are kept in memory and are lost when the service"
+                            + " stops, because {0} has no folder for them. Pass a journal to ThalwegServer.start to store them.",
                     store.getClass().getName());
         }
         return start(options, store, outcomes -> new MemoryJournal(ResourceLimits.DEFAULT.get(Limit.MEMORY_STORE)));

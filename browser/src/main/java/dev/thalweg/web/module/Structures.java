@@ -91,8 +91,9 @@ final class Structures {
     private static Descriptor<?> descriptor(String url) {
         Descriptor<?> descriptor = BY_URL.get(url);
         if (descriptor == null) {
-            throw new IllegalArgumentException("a structure must be one of this module's classes, for example SharedMap,"
-                    + " was " + url + "; for SharedString, import everything from thalweg/full");
+            throw new IllegalArgumentException(
+                    "a structure must be one of this module's classes, for example SharedMap,"
+                            + " was " + url + "; for SharedString, import everything from thalweg/full");
         }
         return descriptor;
     }

@@ -287,7 +287,8 @@ class SyncRecoveryTest {
         Device ann = new Device("ann");
         for (int i = 0; i < openings; i++) {
             String agent = "opening-" + (100_000 + i);
-            String run = "[{'peer':'" + agent + "','counter_start':0,'ops':[{'type':'insert','pos':0,'text':'.'}],'deps':"
+            String run = "[{'peer':'" + agent
+                    + "','counter_start':0,'ops':[{'type':'insert','pos':0,'text':'.'}],'deps':"
                     + (i == 0 ? "[]" : "[['opening-" + (99_999 + i) + "',0]]") + "}]";
             var unused = ann.text.merge(TextJson.readRuns(JsonValue.parse(run.replace('\'', '"'))));
         }

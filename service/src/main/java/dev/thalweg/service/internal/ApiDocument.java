@@ -23,7 +23,8 @@ public final class ApiDocument implements HttpEndpoint, DeclaredRoutes {
     private final RouteTable<Response> table = new RouteTable<>(ANYONE);
 
     public ApiDocument() throws IOException {
-        try (InputStream file = Objects.requireNonNull(ApiDocument.class.getResourceAsStream("/dev/thalweg/service/openapi.json"))) {
+        try (InputStream file = Objects
+                .requireNonNull(ApiDocument.class.getResourceAsStream("/dev/thalweg/service/openapi.json"))) {
             table.add("GET", "", ANYONE,
                     new Response(200, Map.of(), new String(file.readAllBytes(), StandardCharsets.UTF_8)));
         }

@@ -131,7 +131,8 @@ public final class DataFolder {
         boolean folder = Files.isDirectory(path);
         // Other systems cannot open a folder, but write its entries immediately.
         if (!folder || File.separatorChar == '/') {
-            try (FileChannel file = FileChannel.open(path, folder ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
+            try (FileChannel file = FileChannel.open(path,
+                    folder ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
                 file.force(true);
             }
         }

@@ -265,7 +265,8 @@ class ConsoleTest {
             deleted.disconnect();
             beforeDeletion = () -> {
                 deleted.connect();
-                await().atMost(60, TimeUnit.SECONDS).until(() -> deleted.connectionState() == ConnectionState.CONNECTED);
+                await().atMost(60, TimeUnit.SECONDS)
+                        .until(() -> deleted.connectionState() == ConnectionState.CONNECTED);
             };
             assertThat(send("DELETE", "api/console/documents/tinylicious/poll", KEY, "").statusCode()).isEqualTo(200);
             assertThatThrownBy(() -> deleted.closed().get(60, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(

@@ -59,7 +59,8 @@ final class RestartableServer implements AutoCloseable {
         String first = Files.readAllLines(folder.resolve("postmaster.pid")).getFirst();
         new ProcessBuilder("kill", "-" + name, first).start().waitFor();
         List<String> command = new ArrayList<>(List.of("kill", "-" + name));
-        ProcessHandle.of(Long.parseLong(first)).orElseThrow().children().forEach(child -> command.add("" + child.pid()));
+        ProcessHandle.of(Long.parseLong(first)).orElseThrow().children()
+                .forEach(child -> command.add("" + child.pid()));
         new ProcessBuilder(command).start().waitFor();
     }
 

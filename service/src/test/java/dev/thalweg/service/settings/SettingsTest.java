@@ -193,7 +193,8 @@ class SettingsTest {
                 Map.of("THALWEG_MAX_SOKETS", "1"));
         String file = file("", "max_body = 1");
         fails(file + ", line 2: there is no setting 'max_body'; did you mean max-body?", Map.of(), "--config", file);
-        fails(file("PORT = 1") + ", line 1: there is no setting 'PORT'; did you mean port?", Map.of(), "--config", file);
+        fails(file("PORT = 1") + ", line 1: there is no setting 'PORT'; did you mean port?", Map.of(), "--config",
+                file);
         fails("There is no option '--max-bdy'; did you mean --max-body?", Map.of(), "--max-bdy=1");
         fails("There is no command 'cpoy'; did you mean copy?", Map.of(), "cpoy");
         fails("--max-pull must be a number, was 'x' (variable THALWEG_MAX_PULL)", Map.of("THALWEG_MAX_PULL", "x"));

@@ -152,7 +152,8 @@ public final class Backup {
         try {
             return hasManifest() ? Manifest.read(folder) : null;
         } catch (StoreException e) {
-            throw new StoreException(e.getMessage() + ". Name another folder for the new backup, or delete this one", e);
+            throw new StoreException(e.getMessage() + ". Name another folder for the new backup, or delete this one",
+                    e);
         }
     }
 
@@ -175,8 +176,9 @@ public final class Backup {
     }
 
     private StoreException kept(Manifest previous, String reason) {
-        return new StoreException("The backup of " + previous.created() + " in " + folder + " was not replaced, because "
-                + reason + ". Name another folder to back up " + source + " as it is");
+        return new StoreException(
+                "The backup of " + previous.created() + " in " + folder + " was not replaced, because "
+                        + reason + ". Name another folder to back up " + source + " as it is");
     }
 
     private void deleteGenerationsExcept(Manifest current) throws IOException {

@@ -82,7 +82,8 @@ record Manifest(String created, String source, String serviceId, int generation,
             files.put(listed.name(i), listed.string(listed.name(i)));
         }
         return new Manifest(json.string("created"), json.string("source"), json.string("serviceId"),
-                json.integer("generation", 1, Integer.MAX_VALUE), Contents.read(json.object("contents")), damage, files);
+                json.integer("generation", 1, Integer.MAX_VALUE), Contents.read(json.object("contents")), damage,
+                files);
     }
 
     /** Replaces the manifest of a backup in one step. */

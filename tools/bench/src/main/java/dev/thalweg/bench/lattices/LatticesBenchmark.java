@@ -1,8 +1,8 @@
 package dev.thalweg.bench.lattices;
 
-import dev.thalweg.bench.Rounds;
 import com.typesafe.config.ConfigFactory;
 import dev.thalweg.bench.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.bench.lattices.Trials.Trial;
 import java.io.IOException;
 import java.nio.file.Path;

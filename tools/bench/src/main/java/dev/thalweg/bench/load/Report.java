@@ -34,7 +34,8 @@ final class Report {
         runs.forEach((preset, targets) -> targets.forEach((target, figures) -> {
             Figures median = Figures.medians(figures);
             out.append(String.format(Locale.ROOT,
-                    "| %s: %s | %s | %,.0f | %,.0f | %s | %s | %s | %s | %.1f | %.2f | %.2f | %s | %s |%n", preset.name(),
+                    "| %s: %s | %s | %,.0f | %,.0f | %s | %s | %s | %s | %.1f | %.2f | %.2f | %s | %s |%n",
+                    preset.name(),
                     preset.words(), target.words(), median.operations(), median.deliveries(), millis(median.p50()),
                     millis(median.p90()), millis(median.p99()), millis(median.max()), median.serverCpu(),
                     median.serverCores(), median.generatorCores(),

@@ -1,9 +1,9 @@
 package dev.thalweg.bench.page;
 
-import dev.thalweg.bench.Rounds;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
+import dev.thalweg.bench.Rounds;
 import dev.thalweg.bench.load.ServiceProcess;
 import dev.thalweg.testkit.browser.Browsers;
 import dev.thalweg.testkit.process.ChildProcess;
@@ -143,7 +143,8 @@ public final class PageBenchmark implements Callable<Integer> {
     private static void row(StringBuilder table, String target, String cache, List<Moments> moments) {
         table.append(String.format(Locale.ROOT, "| %s | %s | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f | %.0f |%n",
                 target.equals("js") ? "JavaScript" : "WebAssembly GC", cache, Rounds.median(moments, Moments::painted),
-                Rounds.median(moments, Moments::asked), Rounds.median(moments, Moments::loaded), Rounds.median(moments, Moments::editable),
+                Rounds.median(moments, Moments::asked), Rounds.median(moments, Moments::loaded),
+                Rounds.median(moments, Moments::editable),
                 slowest(moments, Moments::editable), Rounds.median(moments, Moments::ready),
                 slowest(moments, Moments::ready)));
     }

@@ -21,6 +21,7 @@ final class BundleSizeIT {
         assertThat(weights).hasSize(4)
                 .allSatisfy(weight -> assertThat(weight.brotli()).isPositive().isLessThan(weight.gzip()))
                 .allSatisfy(weight -> assertThat(weight.gzip()).isLessThan(weight.raw()));
-        assertThat(project.resolve("web/target/size.json")).content().contains("\"gzipLimit\":" + Bundle.ALL.get(0).limit());
+        assertThat(project.resolve("web/target/size.json")).content()
+                .contains("\"gzipLimit\":" + Bundle.ALL.get(0).limit());
     }
 }

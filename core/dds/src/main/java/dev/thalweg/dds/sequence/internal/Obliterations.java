@@ -2,7 +2,6 @@ package dev.thalweg.dds.sequence.internal;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The ranges of the obliterates that are pending or in the window. They also remove what is inserted concurrently. */
 final class Obliterations {

@@ -24,5 +24,5 @@ public sealed interface SequenceEdit {
      */
     record Obliterate(int first, int last, boolean withFirst, boolean withLast, boolean sided)
             implements
-            SequenceEdit {}
+                SequenceEdit {}
 }
