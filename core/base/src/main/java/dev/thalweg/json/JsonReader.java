@@ -266,7 +266,8 @@ public final class JsonReader {
     }
 
     private String escapedString(int start) throws ProtocolException {
-        StringBuilder builder = new StringBuilder();
+        // Has room for the text before the first escape, which is often the line break at the end.
+        StringBuilder builder = new StringBuilder(offset - start + 16);
         int from = start;
         while (offset < length) {
             char c = text.charAt(offset);
