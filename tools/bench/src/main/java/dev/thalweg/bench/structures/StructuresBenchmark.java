@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
     "packages, which npm installs. They take turns, and the final states must be equal."})
 public final class StructuresBenchmark implements Callable<Integer> {
     private static final int WARM_UP = 5;
+    private static final Duration STRING_WARM_UP = Duration.ofSeconds(2);
     private static final Path TYPED = Path.of("tools/bench/target/structures/history.json");
 
     private enum Part {
@@ -97,6 +99,7 @@ public final class StructuresBenchmark implements Callable<Integer> {
                 new Task("typing", String.format(Locale.ROOT, "typing %,d edits of a recorded history", typed), 2),
                 new Task("writers", String.format(Locale.ROOT, "%,d edits by four concurrent writers", operations), 4),
                 new Task("loading", "loading 1,000,000 characters in 20,000 segments", 1))) {
+            warmUp(task.name(), sides);
             times.append(row(task.title(), measure(task.name(), sides), 1));
             memory.append(row(task.title(), release(sides), 1e-3 / (WARM_UP + rounds) / task.clients()));
         }
@@ -134,6 +137,22 @@ public final class StructuresBenchmark implements Callable<Integer> {
             patches.addAll(JsonCasts.object(transaction, "transaction").array("patches").values());
         }
         return new JsonArray(List.copyOf(patches.subList(0, Math.min(operations, patches.size()))));
+    }
+
+    /**
+     * Lets each side repeat a workload for the same time. Rounds that suit Fluid's string are so short for the others
+     * that a fixed number of them ends before the code has been compiled.
+     */
+    private static void warmUp(String workload, List<Side> sides) throws IOException {
+        for (Side side : sides) {
+            // The first round does not count, because it may have to write the summary that all rounds load.
+            side.play(workload);
+            long start = System.nanoTime();
+            while (System.nanoTime() - start < STRING_WARM_UP.toNanos()) {
+                side.play(workload);
+            }
+            side.release();
+        }
     }
 
     /** Returns the median time of a round of each side in ms. The sides take turns in each round. */
