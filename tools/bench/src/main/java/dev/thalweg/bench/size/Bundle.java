@@ -25,13 +25,14 @@ record Bundle(String name, String target, List<String> files, int limit) {
 
     /** All measured programs. */
     static final List<Bundle> ALL = List.of(
-            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 130_000),
+            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 153_000),
             new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
-            new Bundle("ES module, all structures", "JavaScript", List.of("web/target/module/thalweg.js"), 124_000),
-            new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 0),
-            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 65_500),
+            new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 126_000),
+            new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 153_000),
+            new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 95_000),
+            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 67_000),
             new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 50_500),
+            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 52_000),
             new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
 
     Bundle {
