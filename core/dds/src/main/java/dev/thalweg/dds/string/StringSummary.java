@@ -257,8 +257,11 @@ final class StringSummary {
         if (object.has("removedSeq")) {
             List<String> clients = object.has("removedClientIds") ? object.array("removedClientIds").strings()
                     : List.of(object.string("removedClient"));
+            // The others removed it later. Fluid cannot load catchupOps in which they have the first one's number.
+            int first = number(object, "removedSeq");
+            int later = Math.min(first + 1, Integer.MAX_VALUE - 1);
             for (String client : clients) {
-                removals.add(new History.Author(client, number(object, "removedSeq")));
+                removals.add(new History.Author(client, client.equals(clients.get(0)) ? first : later));
             }
         }
         List<String> obliterators = object.optionalArray("movedClientIds").strings();

@@ -68,7 +68,7 @@ public final class History {
             List<Author> removals = new ArrayList<>(0);
             for (Link link = run.removals; link != null; link = link.next) {
                 if (!link.stamp.pending()) {
-                    // The links start with the newest, and loaded removals of a run have equal sequence numbers.
+                    // The links start with the newest, and loaded removals of a run can have equal sequence numbers.
                     removals.add(0, author(link.stamp));
                 }
             }
@@ -110,20 +110,24 @@ public final class History {
     /** Appends loaded units, with the parameters of {@link Visitor#visit}. */
     public void append(SequenceEdit.Insert units, @Nullable Author insertion, List<Author> removals) {
         boolean recent = insertion != null && insertion.sequenceNumber() > window.start;
+        int removedAt = Stamp.PENDING;
         for (Author removal : removals) {
-            if (removal.sequenceNumber() <= window.start) {
-                return;
-            }
+            removedAt = Math.min(removedAt, removal.sequenceNumber());
+        }
+        if (removedAt <= window.start) {
+            return;
         }
         int most = recent || !removals.isEmpty() ? units.length() : MAX_LOADED;
         for (int start = 0; start < units.length(); start += most) {
             Run run = new Run(units.content(), start, Math.min(most, units.length() - start), units.properties(),
                     Stamp.OLD);
             if (recent && insertion != null) {
-                run.insertion = stamp(units, insertion, run);
+                run.insertion = stamp(units, insertion, insertion.sequenceNumber() - 1, run);
             }
             for (Author removal : removals) {
-                run.removals = new Link(stamp(new SequenceEdit.Remove(0, 0), removal, run), run.removals);
+                // All who removed the units saw them, so none had received the first removal.
+                Stamp stamp = stamp(new SequenceEdit.Remove(0, 0), removal, removedAt - 1, run);
+                run.removals = new Link(stamp, run.removals);
             }
             sequence.markers.add(run);
             sequence.tree.insertAfter(last, run, null);
@@ -131,8 +135,8 @@ public final class History {
         }
     }
 
-    private Stamp stamp(SequenceEdit edit, Author author, Run run) {
-        Stamp stamp = new Stamp(edit, author.sequenceNumber() - 1);
+    private Stamp stamp(SequenceEdit edit, Author author, int reference, Run run) {
+        Stamp stamp = new Stamp(edit, reference);
         stamp.reconstructed = true;
         stamp.sequenceNumber = author.sequenceNumber();
         stamp.sender = new Sender(author.clientId());
