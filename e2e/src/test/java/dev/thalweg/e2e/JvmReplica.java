@@ -16,6 +16,7 @@ import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tasks.TaskManager;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import dev.thalweg.json.CanonicalJson;
@@ -32,7 +33,7 @@ final class JvmReplica implements AutoCloseable {
     private static final ChannelTypes TYPES = ChannelTypes.of(SharedMap.TYPE, SharedDirectory.TYPE, SharedCell.TYPE,
             SharedCounter.TYPE, ConsensusRegisterCollection.TYPE, ConsensusQueue.TYPE, TaskManager.TYPE, PactMap.TYPE,
             SharedPnCounter.TYPE, SharedOrMap.TYPE, SharedClaims.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE,
-            SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE);
+            SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE, SharedString.TYPE);
 
     private final ThalwegClient client;
     private final Container container;
