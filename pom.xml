@@ -133,6 +133,7 @@
     <thalweg.phase.programs>process-classes</thalweg.phase.programs>
     <thalweg.phase.stock>prepare-package</thalweg.phase.stock>
     <thalweg.phase.docs>none</thalweg.phase.docs>
+    <thalweg.phase.integrations>none</thalweg.phase.integrations>
     <thalweg.phase.codemirror>process-resources</thalweg.phase.codemirror>
     <!-- Of the class path in target/classpath.txt. -->
     <thalweg.classpath.scope>runtime</thalweg.classpath.scope>
@@ -907,7 +908,8 @@
            others. -->
       <id>interop</id>
       <properties>
-        <thalweg.web.groups>demo,page,conformance,module,size,notes</thalweg.web.groups>
+        <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes</thalweg.web.groups>
+        <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
         <thalweg.phase.docs>prepare-package</thalweg.phase.docs>
         <thalweg.test.groups>processes</thalweg.test.groups>
         <thalweg.test.excluded/>

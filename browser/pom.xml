@@ -85,12 +85,33 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The subpaths that are written in TypeScript, if npm is available. -->
+            <id>integrations</id>
+            <phase>${thalweg.phase.integrations}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${thalweg.web.skip}</skip>
+              <executable>${maven.multiModuleProjectDirectory}/integrations/js/build</executable>
+              <arguments>
+                <argument>${project.build.directory}/module</argument>
+              </arguments>
+              <successCodes>
+                <successCode>0</successCode>
+                <successCode>69</successCode>
+              </successCodes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
