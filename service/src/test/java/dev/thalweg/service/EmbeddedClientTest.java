@@ -14,33 +14,49 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program in the process of the service edits documents with the typed API, but without a socket and a token. */
 class EmbeddedClientTest {
     private static final int SECONDS = 60;
 
+    private final List<String> failures = new CopyOnWriteArrayList<>();
     private ThalwegServer server;
 
     @BeforeEach
     void start() throws Exception {
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0));
         server = ThalwegServer.start(settings.withLimits(settings.limits().with(Limit.MAX_QUEUED, 100_000)
-                .with(Limit.SLOW_READER_TIME, 200)), new MemoryStore(), outcomes -> new MemoryJournal());
+                .with(Limit.SLOW_READER_TIME, 200)).withMonitor(new ServerMonitor() {
+                    @Override
+                    public void failed(DocumentKey document, String what, Throwable cause) {
+                        failures.add(what);
+                    }
+                }), new MemoryStore(), outcomes -> new MemoryJournal());
     }
 
     @AfterEach
@@ -147,6 +163,45 @@ class EmbeddedClientTest {
             inside.edit(map -> map.set("last", JsonValue.of(1)));
             await().untilAsserted(() -> assertThat(value(outside, "last")).isEqualTo("1"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProgramWhoseThreadHasEndedDisturbsNeitherOthersNorTheStop(boolean othersEdit) throws Exception {
+        AtomicBoolean ended = new AtomicBoolean();
+        try (ThalwegClient importer = ThalwegClient.at(platform -> server
+                .access(DocumentAccess.writer("tinylicious", "Importer")).apply(rejecting(platform, ended)));
+                ThalwegClient ada = remote("Ada")) {
+            SharedDocument<SharedMap> inside = open(importer);
+            inside.edit(map -> map.set("ropes", JsonValue.of(12)));
+            inside.synced().get(SECONDS, TimeUnit.SECONDS);
+            ended.set(true);
+            if (othersEdit) {
+                SharedDocument<SharedMap> outside = open(ada);
+                outside.edit(map -> map.set("pumps", JsonValue.of(4)));
+                outside.synced().get(SECONDS, TimeUnit.SECONDS);
+            }
+            server.close();
+            assertThat(failures).isEmpty();
+        }
+    }
+
+    /* Returns a platform whose timers behave like an executor that has been shut down, once `ended` is set. */
+    private static Platform rejecting(Platform platform, AtomicBoolean ended) {
+        return new Platform(new Timers() {
+            @Override
+            public double now() {
+                return platform.timers().now();
+            }
+
+            @Override
+            public Subscription schedule(double delayMillis, Runnable task) {
+                if (ended.get()) {
+                    throw new RejectedExecutionException("shut down");
+                }
+                return platform.timers().schedule(delayMillis, task);
+            }
+        }, platform.ids(), platform.sockets(), platform.http());
     }
 
     @Test

@@ -31,7 +31,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         Executor threads, ResourceLimits limits) {
     /** Returns the documents of a tenant for a client whose thread runs the tasks of {@code timers}. */
     public ServiceFactory open(DocumentAccess access, Timers timers) {
-        return new EmbeddedServiceFactory(this, access, timers);
+        return new EmbeddedServiceFactory(this, access, new ClientTimers(timers));
     }
 
     /** A request that reads or writes stored documents. */
