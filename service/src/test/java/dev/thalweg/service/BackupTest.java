@@ -111,24 +111,21 @@ class BackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"folder", "database"})
+    @SuppressWarnings("try")
     void isConsistentWhileClientsEditAndOldDataIsDeleted(String kind) throws Exception {
         Place source = StoredService.place(kind, live);
         AtomicInteger acknowledged = new AtomicInteger();
         AtomicLong deleted = new AtomicLong();
         AtomicBoolean ended = new AtomicBoolean();
         List<Integer> before = new ArrayList<>();
-        try (StoredService service = new StoredService(source)) {
+        // With this clock, each run deletes everything before the latest summary.
+        try (StoredService service = new StoredService(source);
+                Retention retention = Retention.start(service.storage.documents(), Duration.ofSeconds(1),
+                        () -> System.currentTimeMillis() + 60_000, gone -> deleted.addAndGet(gone.operations()))) {
             FutureTask<Boolean> editing = new FutureTask<>(() -> {
                 while (!ended.get()) {
-                    // Each start deletes everything before the latest summary.
-                    Retention retention = Retention.start(service.storage.documents(), Duration.ofSeconds(1),
-                            () -> System.currentTimeMillis() + 60_000, gone -> deleted.addAndGet(gone.operations()));
-                    try (retention) {
-                        for (int i = 0; i < 10; i++) {
-                            service.edit();
-                            acknowledged.incrementAndGet();
-                        }
-                    }
+                    service.edit();
+                    acknowledged.incrementAndGet();
                 }
                 return true;
             });
