@@ -899,6 +899,12 @@ export interface GitCommit {
     /** Always empty. */
     url: string;
   };
+  /** On request: all trees and the small blobs. */
+  contents?: GitTree;
+  /** With contents: the next messages. */
+  messages?: SequencedMessage[];
+  /** With contents: whether there are no further messages. */
+  complete?: boolean;
 }
 
 /** A commit to store. */

@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -19,6 +21,7 @@ final class PathProxy implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicInteger webSockets = new AtomicInteger();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private final int port;
 
     /** @param port of the proxied server */
@@ -35,6 +38,11 @@ final class PathProxy implements AutoCloseable {
     /** Returns the number of open WebSockets. */
     int webSockets() {
         return webSockets.get();
+    }
+
+    /** Returns the first lines of the requests so far. */
+    List<String> requests() {
+        return List.copyOf(requests);
     }
 
     @Override
@@ -56,6 +64,7 @@ final class PathProxy implements AutoCloseable {
     private void serve(Socket near) {
         try (near; Socket far = new Socket(InetAddress.getLoopbackAddress(), port)) {
             String head = head(near.getInputStream());
+            requests.add(head.substring(0, head.indexOf('\r')));
             if (!head.contains(" " + PATH + "/")) {
                 near.getOutputStream().write("HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
                         .getBytes(StandardCharsets.ISO_8859_1));

@@ -74,6 +74,7 @@ final class DeltaManager {
      */
     private int disconnects;
     private boolean catchingUp;
+    private boolean complete;
     /* Whether messages are buffered, because the service may have another history. */
     private boolean checking;
     /* The highest sequence number that this connection has delivered, or 0. */
@@ -154,6 +155,11 @@ final class DeltaManager {
         }
     }
 
+    /** Sets whether the messages of the next {@link #catchUp} end with the last recorded one, which saves a request. */
+    void complete(boolean value) {
+        complete = value;
+    }
+
     /**
      * Checks the history, reads all recorded messages, then calls {@link Handler#caughtUp}.
      *
@@ -162,8 +168,15 @@ final class DeltaManager {
     void catchUp(List<SequencedMessage> received) {
         int disconnectsBefore = disconnects;
         checking = !history.confirmed();
+        boolean all = complete;
+        complete = false;
         receive(received);
-        if (disconnectsBefore == disconnects) {
+        if (disconnectsBefore != disconnects) {
+            return;
+        }
+        if (all && ready() && early.isEmpty() && !fetching && retry == null) {
+            caughtUp();
+        } else {
             catchingUp = true;
             fetch();
         }
@@ -370,13 +383,17 @@ final class DeltaManager {
                 retryIn(backoff.next());
             }
         } else if (catchingUp && page.isEmpty()) {
-            catchingUp = false;
-            firstClient = null;
-            tries = 0;
-            handler.caughtUp();
+            caughtUp();
         } else if (catchingUp) {
             retryIn(backoff.next());
         }
+    }
+
+    private void caughtUp() {
+        catchingUp = false;
+        firstClient = null;
+        tries = 0;
+        handler.caughtUp();
     }
 
     /*

@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelAttributes;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.DocumentService.Loaded;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -14,9 +15,13 @@ import dev.thalweg.platform.Backoff;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,8 @@ final class Loader {
     private final ContainerSchema schema;
     private final Outcome<Container> outcome;
     private final Backoff backoff;
+    /* Releases the connection that the service has prepared, if the container has not used it. */
+    private Subscription prepared = () -> {};
     private int tries;
 
     Loader(ContainerServices services, String documentId, ContainerSchema schema, Outcome<Container> outcome) {
@@ -81,17 +88,18 @@ final class Loader {
 
     void load() {
         DocumentService service = services.service().open(documentId);
-        service.latestSummary(new Outcome<@Nullable StoredSummary>() {
+        int triesBefore = tries;
+        Subscription preparing = service.load(new Outcome<@Nullable Loaded>() {
             @Override
-            public void succeeded(@Nullable StoredSummary stored) {
-                if (stored == null) {
-                    outcome.failed(Failure.permanent(404, "no document " + documentId));
+            public void succeeded(@Nullable Loaded loaded) {
+                if (loaded == null) {
+                    retryIf(false, Failure.permanent(404, "no document " + documentId));
                     return;
                 }
                 try {
-                    fill(service, stored);
+                    fill(service, loaded);
                 } catch (ProtocolException e) {
-                    outcome.failed(Failure.permanent(422, "document " + documentId + ": " + e.getMessage()));
+                    retryIf(false, Failure.permanent(422, "document " + documentId + ": " + e.getMessage()));
                 }
             }
 
@@ -100,17 +108,25 @@ final class Loader {
                 retryIf(RetryPolicy.retriesOpening(failure), failure);
             }
         });
+        prepared = preparing;
+        if (tries != triesBefore) {
+            // The attempt has failed before the call returned.
+            preparing.cancel();
+        }
     }
 
     private void retryIf(boolean useful, Failure failure) {
-        if (useful && ++tries < services.options().loadAttempts()) {
+        prepared.cancel();
+        tries++;
+        if (useful && tries < services.options().loadAttempts()) {
             services.timers().schedule(Math.max(backoff.next(), failure.retryAfterMillis()), () -> load());
         } else {
             outcome.failed(failure);
         }
     }
 
-    private void fill(DocumentService service, StoredSummary stored) throws ProtocolException {
+    private void fill(DocumentService service, Loaded loaded) throws ProtocolException {
+        StoredSummary stored = loaded.summary();
         Container container = new Container(services, schema);
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = stored.tree();
@@ -127,11 +143,15 @@ final class Loader {
         }
         aliases(container, tree.text(DocumentFormat.ALIASES));
         initialObjects(container);
-        container.begin(service, SummaryBase.of(stored), protocol.minimumSequenceNumber(), SummaryBase.logTail(stored),
+        List<SequencedMessage> messages = new ArrayList<>(SummaryBase.logTail(stored));
+        messages.addAll(loaded.messages());
+        container.deltas.complete(loaded.complete());
+        container.begin(service, SummaryBase.of(stored), protocol.minimumSequenceNumber(), messages,
                 new Outcome<>() {
                     @Override
-                    public void succeeded(Container loaded) {
-                        outcome.succeeded(loaded);
+                    public void succeeded(Container opened) {
+                        prepared.cancel();
+                        outcome.succeeded(opened);
                     }
 
                     /* The messages no longer follow the summary that was read. */

@@ -2,6 +2,7 @@ package dev.thalweg.driver;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
@@ -30,6 +31,19 @@ public interface DocumentService {
 
     /** Reads the latest summary; the result is null if there is none. */
     void latestSummary(Outcome<@Nullable StoredSummary> outcome);
+
+    /**
+     * Reads the latest summary for a client that connects afterwards, and prepares that connection. By default, only
+     * calls {@link #latestSummary}.
+     *
+     * @param outcome receives null if there is no summary
+     * @return releases what was prepared, unless {@link #connect} has used it
+     */
+    default Subscription load(Outcome<@Nullable Loaded> outcome) {
+        latestSummary(Outcome.<@Nullable StoredSummary>then(outcome,
+                summary -> outcome.succeeded(summary == null ? null : new Loaded(summary, List.of(), false))));
+        return () -> {};
+    }
 
     /**
      * Lists the summaries that the service has accepted, latest first. The last one is the content with which the
@@ -77,4 +91,12 @@ public interface DocumentService {
      * @param tree   the whole tree, with {@code .protocol}
      */
     record StoredSummary(String handle, SummaryNode.Tree tree) {}
+
+    /**
+     * A summary with the messages that the service has sent along.
+     *
+     * @param messages the first persisted messages after the summary, in order
+     * @param complete whether there were no further ones
+     */
+    record Loaded(StoredSummary summary, List<SequencedMessage> messages, boolean complete) {}
 }

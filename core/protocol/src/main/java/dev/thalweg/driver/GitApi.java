@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
@@ -21,8 +22,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests to the summary storage for git commits, trees and blobs. */
 final class GitApi {
-    /** A commit and the id of its tree. */
-    record Commit(String id, String tree) {}
+    /**
+     * A commit and the id of its tree.
+     *
+     * @param contents null unless the response included them
+     */
+    record Commit(String id, String tree, @Nullable Contents contents) {}
+
+    /**
+     * What Thalweg's service adds to a commit on request.
+     *
+     * @param messages the first messages after the summary
+     * @param complete whether there were no further ones
+     */
+    record Contents(Listing listing, List<SequencedMessage> messages, boolean complete) {}
 
     /**
      * An entry of a tree.
@@ -50,9 +63,12 @@ final class GitApi {
     /**
      * Reads the latest commit of a ref or with an id. The result is null if there is none, for which services return
      * 400, 404 or [].
+     *
+     * @param contents whether to request its {@link Contents} in the same response; other services ignore it
      */
-    void latestCommit(String of, Outcome<@Nullable Commit> outcome) {
-        String url = endpoint.repository("/commits?count=1&sha=" + Percent.encode(of));
+    void latestCommit(String of, boolean contents, Outcome<@Nullable Commit> outcome) {
+        String url = endpoint
+                .repository("/commits?count=1&sha=" + Percent.encode(of) + (contents ? "&contents=1" : ""));
         rest.<@Nullable Commit>get(Authorization.STORAGE, url, GitApi::commit, new Outcome<>() {
             @Override
             public void succeeded(@Nullable Commit commit) {
@@ -118,12 +134,29 @@ final class GitApi {
     }
 
     private static @Nullable Commit commit(JsonReader body) throws ProtocolException {
-        JsonArray commits = JsonCasts.array(body.value(), "commits");
-        if (commits.size() == 0) {
+        body.beginArray();
+        if (!body.nextElement()) {
             return null;
         }
-        JsonObject commit = JsonCasts.object(commits.get(0), "commit");
-        return new Commit(commit.string("sha"), commit.object("commit").object("tree").string("sha"));
+        JsonObject.Builder members = JsonObject.builder();
+        Listing listing = null;
+        List<SequencedMessage> messages = List.of();
+        body.beginObject();
+        for (String name = body.nextName(); name != null; name = body.nextName()) {
+            if (name.equals("contents")) {
+                listing = listing(body);
+            } else if (name.equals("messages")) {
+                messages = SocketIoDocumentService.messages(body, -1, Integer.MAX_VALUE);
+            } else {
+                members.put(name, body.value());
+            }
+        }
+        while (body.nextElement()) {
+            body.skip();
+        }
+        JsonObject commit = members.build();
+        return new Commit(commit.string("sha"), commit.object("commit").object("tree").string("sha"),
+                listing == null ? null : new Contents(listing, messages, commit.optionalBool("complete", false)));
     }
 
     private static Listing listing(JsonReader body) throws ProtocolException {

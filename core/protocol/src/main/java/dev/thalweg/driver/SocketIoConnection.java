@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * forwards events until it is closed.
  */
 final class SocketIoConnection implements DeltaConnection {
+    /** The frame that enters the main namespace. */
+    private static final String ENTER = "40";
+
     /*
      * The order of events: token, socket, Ready, connect_document, success. All of it must happen
      * within the connect timeout. A service may broadcast to a new client before it reports success (tinylicious does
@@ -45,8 +48,10 @@ final class SocketIoConnection implements DeltaConnection {
     private final List<Runnable> early = new ArrayList<>();
     private @Nullable Subscription pingTimeout;
     private @Nullable TextSocket socket;
+    private @Nullable EarlySocket prepared;
     private @Nullable Connected connected;
     private String stage = "the token";
+    private boolean pipelined;
     private boolean entered;
     private boolean over;
 
@@ -63,6 +68,18 @@ final class SocketIoConnection implements DeltaConnection {
         connectTimeout = timers.schedule(options.connectTimeoutMillis(), () -> finish(Failure.temporary(0,
                 where() + " did not respond in time: still waiting for " + stage)));
         timers.schedule(0, this::begin);
+    }
+
+    /**
+     * Saves round trips. Called in the same turn as the constructor.
+     *
+     * @param opened    a socket to use instead of a new one, or null
+     * @param pipelines whether the service accepts {@code connect_document} before it has confirmed the namespace.
+     *                  Socket.IO's own server closes the connection then
+     */
+    void use(@Nullable EarlySocket opened, boolean pipelines) {
+        prepared = opened;
+        pipelined = pipelines;
     }
 
     @Override
@@ -125,7 +142,7 @@ final class SocketIoConnection implements DeltaConnection {
             return;
         }
         stage = "the socket";
-        socket = platform.sockets().open(endpoint.socket(documentId), new TextSocket.Listener() {
+        TextSocket.Listener events = new TextSocket.Listener() {
             @Override
             public void opened() {
                 stage = "its first packet";
@@ -150,7 +167,15 @@ final class SocketIoConnection implements DeltaConnection {
                         + (connected == null ? " while waiting for " + stage : "") + ", code " + code
                         + (reason.isEmpty() ? "" : ": " + reason)));
             }
-        });
+        };
+        EarlySocket opened = prepared;
+        prepared = null;
+        socket = opened == null ? null : opened.socket();
+        if (opened != null && socket != null) {
+            opened.handOver(events);
+        } else {
+            socket = platform.sockets().open(endpoint.socket(documentId), events);
+        }
     }
 
     private void perform(List<SessionStep<ServerEvent>> steps, String token) {
@@ -159,7 +184,12 @@ final class SocketIoConnection implements DeltaConnection {
                 return;
             }
             switch (step) {
-                case SessionStep.Send<ServerEvent> send -> send(send.frame());
+                case SessionStep.Send<ServerEvent> send -> {
+                    send(send.frame());
+                    if (pipelined && send.frame().equals(ENTER)) {
+                        enter(token);
+                    }
+                }
                 case SessionStep.Deliver<ServerEvent> deliver -> arrived(deliver.event(), token);
                 case SessionStep.Close<ServerEvent> close ->
                         finish(Failure.temporary(0, where() + ": " + close.reason()));
@@ -169,11 +199,7 @@ final class SocketIoConnection implements DeltaConnection {
 
     private void arrived(ServerEvent event, String token) {
         switch (event) {
-            case ServerEvent.Ready ready -> {
-                entered = true;
-                stage = "its answer to connect_document (there may be no such document)";
-                connect(token);
-            }
+            case ServerEvent.Ready ready -> enter(token);
             case ServerEvent.Success success -> joined(success.connected());
             case ServerEvent.Refused refused -> finish(failure(refused.error(), token));
             case ServerEvent.Operations operations ->
@@ -185,6 +211,14 @@ final class SocketIoConnection implements DeltaConnection {
             case ServerEvent.Unknown unknown when unknown.name().equals(ServerFrames.TOKEN_EXPIRING) -> renew();
             case ServerEvent.Unknown unknown -> {
             }
+        }
+    }
+
+    private void enter(String token) {
+        if (!entered) {
+            entered = true;
+            stage = "its answer to connect_document (there may be no such document)";
+            connect(token);
         }
     }
 
@@ -276,6 +310,9 @@ final class SocketIoConnection implements DeltaConnection {
         }
         if (socket != null) {
             socket.close();
+        }
+        if (prepared != null) {
+            prepared.close();
         }
         listener.disconnected(failure);
     }

@@ -7,6 +7,7 @@ import dev.thalweg.json.RawJson;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
@@ -29,6 +30,9 @@ final class SocketIoDocumentService implements DocumentService {
     private final RestClient rest;
     private final GitApi git;
     private int page = MAX_PAGE;
+    private @Nullable EarlySocket early;
+    /* Whether the service has shown that it is Thalweg's. */
+    private boolean thalweg;
 
     SocketIoDocumentService(Platform platform, ServiceEndpoint endpoint, DriverOptions options, Tokens tokens,
             String documentId) {
@@ -48,7 +52,37 @@ final class SocketIoDocumentService implements DocumentService {
 
     @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
-        return new SocketIoConnection(platform, endpoint, options, documentId, request, tokens, listener);
+        SocketIoConnection connection = new SocketIoConnection(platform, endpoint, options, documentId, request, tokens,
+                listener);
+        connection.use(early, thalweg);
+        early = null;
+        return connection;
+    }
+
+    @Override
+    public Subscription load(Outcome<@Nullable Loaded> outcome) {
+        closeEarlySocket();
+        try {
+            early = new EarlySocket(platform.sockets(), endpoint.socket(documentId));
+        } catch (RuntimeException e) {
+            // A page that may not open sockets can still read the document. Its first connection gets the same error.
+        }
+        git.latestCommit(documentId, true, Outcome.then(outcome, commit -> {
+            GitApi.Contents contents = commit == null ? null : commit.contents();
+            thalweg = contents != null;
+            SummaryReader.read(git, options.concurrentRequests(), commit,
+                    Outcome.<@Nullable StoredSummary>then(outcome, summary -> outcome.succeeded(summary == null ? null
+                            : contents == null ? new Loaded(summary, List.of(), false)
+                                    : new Loaded(summary, contents.messages(), contents.complete()))));
+        }));
+        return this::closeEarlySocket;
+    }
+
+    private void closeEarlySocket() {
+        if (early != null) {
+            early.close();
+            early = null;
+        }
     }
 
     @Override
@@ -124,7 +158,7 @@ final class SocketIoDocumentService implements DocumentService {
     /**
      * Returns the messages between the bounds, in order and without duplicates, whatever else the response contains.
      */
-    private static List<SequencedMessage> messages(JsonReader body, int from, int to) throws ProtocolException {
+    static List<SequencedMessage> messages(JsonReader body, int from, int to) throws ProtocolException {
         List<SequencedMessage> messages = new ArrayList<>();
         int last = from;
         body.beginArray();

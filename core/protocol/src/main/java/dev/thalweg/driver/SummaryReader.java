@@ -39,23 +39,28 @@ final class SummaryReader {
 
     /** Reads the summary of a commit, named by its id or by its document. */
     static void read(GitApi git, int concurrent, String commitOrDocument, Outcome<@Nullable StoredSummary> outcome) {
-        git.latestCommit(commitOrDocument, Outcome.then(outcome, commit -> {
-            if (commit == null) {
-                outcome.succeeded(null);
-            } else {
-                new SummaryReader(git, concurrent, commit, outcome).start();
-            }
-        }));
+        git.latestCommit(commitOrDocument, false,
+                Outcome.then(outcome, commit -> read(git, concurrent, commit, outcome)));
     }
 
-    private void start() {
-        git.tree(commit.tree(), true, Outcome.then(outcome, value -> {
-            entries = value.entries();
-            fetch(value.blobs());
-        }));
+    /** Reads the summary of a commit; the result is null if the commit is. */
+    static void read(GitApi git, int concurrent, GitApi.@Nullable Commit commit,
+            Outcome<@Nullable StoredSummary> outcome) {
+        if (commit == null) {
+            outcome.succeeded(null);
+            return;
+        }
+        SummaryReader reader = new SummaryReader(git, concurrent, commit, outcome);
+        GitApi.Contents contents = commit.contents();
+        if (contents == null) {
+            git.tree(commit.tree(), true, Outcome.then(outcome, reader::fetch));
+        } else {
+            reader.fetch(contents.listing());
+        }
     }
 
-    private void fetch(Map<String, byte[]> here) {
+    private void fetch(GitApi.Listing listing) {
+        entries = listing.entries();
         Set<String> ids = new LinkedHashSet<>();
         for (GitApi.Entry entry : entries) {
             if (!entry.folder() && !SummaryNode.Attachment.standsAt(entry.path())) {
@@ -70,7 +75,7 @@ final class SummaryReader {
             if (over) {
                 return;
             }
-            byte[] known = here.get(id);
+            byte[] known = listing.blobs().get(id);
             if (known != null) {
                 arrived(id, known);
                 continue;

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the mode, scopes and features of a new connection from its request and its token. */
 final class Grants {
+    /* In characters. */
+    private static final int SHORT = 8 * 1024;
+
     private Grants() {}
 
     /**
@@ -35,12 +38,13 @@ final class Grants {
 
     /**
      * Returns the response to the client. A writer learns the current sequence number from its own join message; a
-     * reader, which has none, from the last persisted message.
+     * reader, which has none, from the last persisted message. A writer that has processed that message can check its
+     * history with it instead of with a request, so it receives a short one, too.
      */
     static Connected connected(Newcomer newcomer, Member member, List<Connected.Member> others,
             @Nullable String lastMessage, ServiceConfiguration configuration, double now) throws ProtocolException {
         boolean reads = member.client().mode() == ConnectionMode.READ;
-        List<SequencedMessage> messages = lastMessage == null || !reads
+        List<SequencedMessage> messages = lastMessage == null || !reads && lastMessage.length() > SHORT
                 ? List.of()
                 : List.of(SequencedMessage.read(new JsonReader(lastMessage, JsonLimits.DEFAULT)));
         return new Connected(member.clientId(), newcomer.claims(), member.client().mode(),

@@ -81,7 +81,8 @@ public final class Routes {
     private void storage() {
         group("Summaries", "/repos/{tenant}", Access.DOCUMENT);
         add("GET", "/commits", "Returns versions of the document, the latest first.",
-                Map.of("sha", "The document, or the id of a commit.", "count", "The largest number, at most 100."),
+                Map.of("sha", "The document, or the id of a commit.", "count", "The largest number, at most 100.",
+                        "contents", "1 for a single version with its tree and the messages after it."),
                 null,
                 200, ref("GitCommit").list());
         get("/git/commits/{sha}", "Returns a version.", "GitCommit");

@@ -128,8 +128,13 @@ public final class DocumentStorage {
 
     /** Returns a page of sequenced messages; both ends are exclusive. */
     public List<LoggedMessage> messages(DocumentKey key, int after, int before) throws StoreException {
-        List<LoggedMessage> messages = recent.after(key, after, before, page, MAX_CHARACTERS);
-        return messages.isEmpty() ? store.page(key, after, before, page, MAX_CHARACTERS) : messages;
+        return messages(key, after, before, MAX_CHARACTERS);
+    }
+
+    /** Returns such a page with a maximum length of its JSON, unless a single message is longer. */
+    List<LoggedMessage> messages(DocumentKey key, int after, int before, int characters) throws StoreException {
+        List<LoggedMessage> messages = recent.after(key, after, before, page, characters);
+        return messages.isEmpty() ? store.page(key, after, before, page, characters) : messages;
     }
 
     /**

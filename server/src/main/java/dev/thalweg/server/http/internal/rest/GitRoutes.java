@@ -8,12 +8,15 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.http.internal.rest.RestRoutes.Handler;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
@@ -62,6 +65,8 @@ final class GitRoutes {
     private static final int LARGE = 128 * 1024;
     /* The memory that an object needs per byte: itself, its base64, the JSON around it, and the bytes of that. */
     private static final int FACTOR = 5;
+    /* The maximum length of the messages that are sent with a summary, in characters. */
+    private static final int FIRST_MESSAGES = 1024 * 1024;
 
     private final DocumentStore store;
     private final Writes writes;
@@ -151,6 +156,10 @@ final class GitRoutes {
         if (id == null) {
             throw new Refusal(404, "No version of " + wanted);
         }
+        if ("1".equals(call.request().query().get("contents"))
+                && objects.objects().get(id) instanceof GitCommit commit) {
+            return RestResponse.ok("[" + withContents(key, id, commit) + "]");
+        }
         List<JsonValue> versions = new ArrayList<>();
         while (versions.size() < count) {
             if (store.objectInfo(key, id) == null) {
@@ -165,6 +174,28 @@ final class GitRoutes {
             id = commit.parents().get(0);
         }
         return RestResponse.ok(new JsonArray(versions));
+    }
+
+    /* Returns a commit with all that a client needs to open the document: its tree and the messages after it. */
+    private String withContents(DocumentKey key, String id, GitCommit commit) throws ProtocolException, StoreException {
+        SummaryStore objects = objects(key);
+        SmallBlobs along = new SmallBlobs();
+        List<SummaryStore.Listed> parts = objects.list(commit.tree(), true, along);
+        int last = SummaryRoutes.sequenceNumber(objects, parts);
+        // It is read first: messages that are stored meanwhile can only make the list longer.
+        DocumentStore.Header header = store.header(key);
+        JsonWriter json = new JsonWriter().beginObject();
+        JsonObject version = GitJson.commit(id, commit);
+        for (String name : List.of("url", "sha", "commit", "parents")) {
+            json.name(name).value(version.require(name));
+        }
+        json.name("contents").value(GitJson.tree(commit.tree(), parts, along)).name("messages").beginArray();
+        for (LoggedMessage message : documents.messages(key, last, Integer.MAX_VALUE, FIRST_MESSAGES)) {
+            json.raw(new RawJson(message.json()));
+            last = message.sequenceNumber();
+        }
+        return json.endArray().name("complete").bool(header != null && last >= header.headSequenceNumber()).endObject()
+                .toString();
     }
 
     private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {

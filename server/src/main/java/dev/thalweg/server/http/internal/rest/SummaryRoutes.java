@@ -56,16 +56,11 @@ final class SummaryRoutes {
         Set<String> included = included(parts, reserved);
         List<JsonValue> entries = new ArrayList<>(parts.size() + 1);
         entries.add(entry(WholeSummary.CLIENT_FOLDER, true).build());
-        int sequenceNumber = 0;
         for (SummaryStore.Listed part : parts) {
             String path = part.path();
             JsonObject.Builder entry = entry(ofService(path) ? path : WholeSummary.CLIENT_FOLDER + "/" + path,
                     part.folder());
             entries.add(part.folder() ? entry.build() : entry.put("id", part.id()).build());
-            if (path.equals(ProtocolState.FOLDER + "/attributes")) {
-                sequenceNumber = JsonCasts.object(JsonValue.parse(objects.blob(part.id()).leaf().text()), path)
-                        .integer("sequenceNumber", 0, Integer.MAX_VALUE);
-            }
         }
         List<JsonValue> blobs = new ArrayList<>(included.size());
         for (String each : included) {
@@ -73,11 +68,22 @@ final class SummaryRoutes {
             blobs.add(GitJson.newBlob(blob.leaf()).with("id", JsonValue.of(each))
                     .with("size", JsonValue.of(blob.body().length)));
         }
-        JsonObject tree = JsonObject.builder().put("id", commit.tree()).put("sequenceNumber", sequenceNumber)
-                .put("entries", new JsonArray(entries)).build();
+        JsonObject tree = JsonObject.builder().put("id", commit.tree())
+                .put("sequenceNumber", sequenceNumber(objects, parts)).put("entries", new JsonArray(entries)).build();
         JsonObject summary = JsonObject.builder().put("id", id).put("trees", JsonArray.of(tree))
                 .put("blobs", new JsonArray(blobs)).build();
         return version.equals(LATEST) ? RestResponse.ok(summary) : RestResponse.immutable(id + "-s", summary);
+    }
+
+    /** Returns the sequence number of the last message in a summary, or 0 if it has no protocol state. */
+    static int sequenceNumber(SummaryStore objects, List<SummaryStore.Listed> parts) throws ProtocolException {
+        for (SummaryStore.Listed part : parts) {
+            if (part.path().equals(ProtocolState.FOLDER + "/attributes")) {
+                return JsonCasts.object(JsonValue.parse(objects.blob(part.id()).leaf().text()), part.path())
+                        .integer("sequenceNumber", 0, Integer.MAX_VALUE);
+            }
+        }
+        return 0;
     }
 
     private static Set<String> included(List<SummaryStore.Listed> parts, long reserved) throws MemoryNeeded {
