@@ -79,4 +79,21 @@ public interface Journal {
      * @param outcome receives the names, sorted by UTF-16 code unit
      */
     void streams(String prefix, Outcome<List<String>> outcome);
+
+    /**
+     * Lists a page of these streams. The default implementation reads all names.
+     *
+     * @param after   the last name of the previous page, or an empty text
+     * @param limit   the maximum number of names
+     * @param outcome receives the names, sorted by UTF-16 code unit; in a database, by code point
+     */
+    default void streams(String prefix, String after, int limit, Outcome<List<String>> outcome) {
+        streams(prefix, Outcome.then(outcome, all -> {
+            int first = 0;
+            while (first < all.size() && all.get(first).compareTo(after) <= 0) {
+                first++;
+            }
+            outcome.succeeded(all.subList(first, first + Math.min(limit, all.size() - first)));
+        }));
+    }
 }

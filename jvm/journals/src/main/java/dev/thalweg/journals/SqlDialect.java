@@ -7,7 +7,7 @@ import java.sql.Statement;
 
 /** The differences between the supported databases. */
 enum SqlDialect {
-    SQLITE("INTEGER PRIMARY KEY", "BLOB", "") {
+    SQLITE("INTEGER PRIMARY KEY", "BLOB", "", "name") {
         @Override
         void open(Connection connection) throws SQLException {
             try (Statement statement = connection.createStatement()) {
@@ -36,7 +36,7 @@ enum SqlDialect {
             }
         }
     },
-    POSTGRESQL("BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY", "BYTEA", " FOR UPDATE") {
+    POSTGRESQL("BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY", "BYTEA", " FOR UPDATE", "name COLLATE \"C\"") {
         @Override
         void open(Connection connection) throws SQLException {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
@@ -63,10 +63,13 @@ enum SqlDialect {
 
     /* Appended to a query to lock the selected rows. */
     final String forUpdate;
+    /* The name of a stream, compared by code point. */
+    final String orderedName;
     private final String key;
     private final String bytes;
 
-    SqlDialect(String key, String bytes, String forUpdate) {
+    SqlDialect(String key, String bytes, String forUpdate, String orderedName) {
+        this.orderedName = orderedName;
         this.key = key;
         this.bytes = bytes;
         this.forUpdate = forUpdate;

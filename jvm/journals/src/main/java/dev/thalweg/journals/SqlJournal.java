@@ -288,6 +288,28 @@ public final class SqlJournal implements BlockingJournal {
     }
 
     @Override
+    public List<String> streams(String prefix, String after, int limit) throws IOException {
+        String name = dialect.orderedName;
+        return inTransaction(open -> {
+            // Names with the prefix follow each other, so an index finds the page without reading further.
+            try (PreparedStatement select = open.prepareStatement("SELECT name FROM thalweg_stream WHERE " + name
+                    + " >= ? AND " + name + " > ? AND (version > 0 OR snapshot_version IS NOT NULL) ORDER BY " + name
+                    + " LIMIT ?")) {
+                select.setString(1, after.startsWith(prefix) ? after : prefix);
+                select.setString(2, after);
+                select.setInt(3, limit);
+                List<String> names = new ArrayList<>();
+                try (ResultSet rows = select.executeQuery()) {
+                    while (rows.next() && rows.getString(1).startsWith(prefix)) {
+                        names.add(rows.getString(1));
+                    }
+                }
+                return names;
+            }
+        });
+    }
+
+    @Override
     public List<String> streams(String prefix) throws IOException {
         return inTransaction(open -> {
             try (PreparedStatement select = open.prepareStatement("SELECT name FROM thalweg_stream"

@@ -142,6 +142,13 @@ public final class QueuedJournal implements Journal, AutoCloseable {
         }, false, outcome)));
     }
 
+    @Override
+    public void streams(String prefix, String after, int limit, Outcome<List<String>> outcome) {
+        JournalLimits.prefix(prefix);
+        JournalLimits.prefix(after);
+        submit(new Job.Read(null, new Query<>(() -> journal.streams(prefix, after, limit), false, outcome)));
+    }
+
     /** Completes all earlier calls and closes the journal. Later calls fail. */
     @Override
     public void close() {
