@@ -10,6 +10,14 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.auth.internal.Authority;
+import dev.thalweg.server.auth.internal.DocumentIndex;
+import dev.thalweg.server.auth.internal.JournalAuthority;
+import dev.thalweg.server.auth.internal.OpenConnections;
+import dev.thalweg.server.auth.internal.ProgramAccess;
+import dev.thalweg.server.auth.internal.Revocation;
+import dev.thalweg.server.auth.internal.Revocations;
+import dev.thalweg.server.auth.internal.SharedJournal;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.embedded.EmbeddedDocuments;
 import dev.thalweg.server.http.Listener;
@@ -74,6 +82,8 @@ public final class ThalwegServer implements AutoCloseable {
     private final ExecutorService workers;
     private final Listener listener;
     private final EmbeddedDocuments embedded;
+    private final JournalAuthority inJournal;
+    private final Authority authority;
     private final boolean encrypted;
     /* The journal that this service has opened itself. */
     private final List<QueuedJournal> ownJournals = new CopyOnWriteArrayList<>();
@@ -101,11 +111,25 @@ public final class ThalwegServer implements AutoCloseable {
                 settings.limits().getInt(Limit.DELTA_PAGE));
         ResourceLimits shared = options.tenants().several() ? settings.limits()
                 : settings.limits().with(Limit.TENANT_SHARE, 100);
-        sync = new SyncService(journals, shared, options.entries(), fatal.threads("thalweg-sync"));
+        List<SharedJournal> opened = new ArrayList<>();
+        sync = new SyncService(outcomes -> {
+            opened.add(new SharedJournal(journals.apply(outcomes), outcomes));
+            return opened.getLast().journal();
+        }, shared, options.entries(), fatal.threads("thalweg-sync"));
+        Authority accounts = options.tenants().authority();
+        // It is read in any case: the service may have run without accounts before.
+        inJournal = new JournalAuthority(accounts == null ? new Revocations(clock) : accounts.revocations(),
+                opened.getLast(), clock);
+        authority = accounts == null ? inJournal : accounts;
+        authority.started(new DocumentIndex(store, opened.getLast()));
         SyncHost host = settings.localFirst().apply(sync);
         localFirst = host;
-        listener = new Listener(settings.withLocalFirst(local -> host), store, committer, stored, documents, sync,
-                requests, endpoints, fatal, clock);
+        ServerSettings complete = settings.withLocalFirst(local -> host)
+                .withOptions(options.withTenants(options.tenants().withAuthority(authority)));
+        listener = new Listener(complete, store, committer, stored, documents, sync, requests, endpoints, fatal, clock);
+        if (accounts == null && !host.equals(sync)) {
+            inJournal.follow(fatal.threads("thalweg-revocations"));
+        }
         embedded = new EmbeddedDocuments(documents, store, stored, listener::loop, requests, settings.limits());
     }
 
@@ -199,8 +223,12 @@ public final class ThalwegServer implements AutoCloseable {
         }
         ThalwegServer server = new ThalwegServer(settings, store, journals, System::currentTimeMillis);
         try {
+            server.inJournal.read();
             server.listener.start().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
             return server;
+        } catch (IOException e) {
+            server.close();
+            throw new ServerException("cannot read the revocations: " + e.getMessage(), e);
         } catch (ExecutionException e) {
             server.close();
             throw new ServerException("cannot listen on " + server.options.host() + ":" + server.options.port() + ": "
@@ -219,10 +247,46 @@ public final class ThalwegServer implements AutoCloseable {
      * ThalwegClient client = ThalwegClient.at(server.access(DocumentAccess.writer("acme", "Importer")));
      * }</pre>
      *
-     * <p>Close the client before the service.
+     * <p>Close the client before the service. The result counts as a token that is issued now: it ends when its user is
+     * {@linkplain #revoke(String, String) revoked}.
      */
     public Function<Platform, ServiceFactory> access(DocumentAccess access) {
-        return platform -> embedded.open(access, platform.timers());
+        ProgramAccess revocable = new ProgramAccess(authority, listener.connections(), System.currentTimeMillis());
+        return platform -> embedded.open(access, revocable, platform.timers());
+    }
+
+    /**
+     * Invalidates the tokens that have been issued to a user of a tenant, and closes their connections on all nodes.
+     * Tokens without {@code iat}, or from the current second, count as revoked. Returns when that second has passed, so
+     * later tokens are valid. The revocation is stored with the accounts, or else with the local-first documents.
+     *
+     * @param userId the {@code id} of the claim {@code user}
+     * @throws ServerException if it may not have been stored; call it again then
+     * @throws IllegalArgumentException if an id is empty or has more than 1000 characters
+     */
+    public void revoke(String tenantId, String userId) throws ServerException {
+        revoke(Authority.target(tenantId, userId, null));
+    }
+
+    /** Does the same as {@link #revoke(String, String)} for the tokens of one document. */
+    public void revoke(String tenantId, String userId, String documentId) throws ServerException {
+        revoke(Authority.target(tenantId, userId, documentId));
+    }
+
+    private void revoke(Revocation.Target target) throws ServerException {
+        try {
+            authority.revoke(target);
+        } catch (IOException e) {
+            throw new ServerException("cannot revoke the tokens of " + target.user() + ": " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServerException("interrupted while revoking the tokens of " + target.user(), e);
+        }
+    }
+
+    /** Returns the connections of this node to documents of both kinds. Not API. */
+    public OpenConnections connections() {
+        return listener.connections();
     }
 
     /** Returns the port on which it listens. */
@@ -340,6 +404,7 @@ public final class ThalwegServer implements AutoCloseable {
 
     private void closeStore() throws ServerException {
         try {
+            inJournal.close();
             requests.shutdown();
             endpoints.shutdown();
             workers.shutdown();

@@ -1,6 +1,7 @@
 package dev.thalweg.server.auth;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.server.auth.internal.Authority;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -27,8 +28,10 @@ public final class Tenants {
 
     private final Map<String, List<byte[]>> fixed;
     private final @Nullable TenantKeys others;
+    private final @Nullable Authority authority;
 
-    private Tenants(Map<String, List<byte[]>> fixed, @Nullable TenantKeys others) {
+    private Tenants(Map<String, List<byte[]>> fixed, @Nullable TenantKeys others, @Nullable Authority authority) {
+        this.authority = authority;
         this.fixed = fixed;
         this.others = others;
     }
@@ -57,18 +60,28 @@ public final class Tenants {
             }
             filled.put(tenant, own.stream().map(Tenants::filled).toList());
         });
-        return new Tenants(Map.copyOf(filled), null);
+        return new Tenants(Map.copyOf(filled), null, null);
     }
 
     /**
      * Returns these tenants and others that are looked up for each token, so that they can change while the service
-     * runs. Connections that are already open remain until their token expires. Do not add a tenant that
+     * runs. Open connections are closed when their key is no longer returned. Do not add a tenant that
      * {@linkplain #conflict conflicts} with these.
      *
      * @param keys looks up the others
      */
     public Tenants withLookup(TenantKeys keys) {
-        return new Tenants(fixed, keys);
+        return new Tenants(fixed, keys, authority);
+    }
+
+    /** Returns these tenants with revocations. Not API. */
+    public Tenants withAuthority(Authority other) {
+        return new Tenants(fixed, others, other);
+    }
+
+    /** Returns what stores the revocations, or null. Not API. */
+    public @Nullable Authority authority() {
+        return authority;
     }
 
     private static byte[] filled(String key) {

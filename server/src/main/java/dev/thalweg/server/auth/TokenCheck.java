@@ -11,6 +11,10 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.internal.Authority;
+import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.auth.internal.OpenConnections;
+import dev.thalweg.server.auth.internal.Revocations;
 import java.text.ParseException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +34,7 @@ public final class TokenCheck {
     private static final int CREATION_SECONDS = 300;
 
     private final Tenants tenants;
+    private final Revocations revocations;
     private final LongSupplier clock;
     private final Consumer<TokenError> refused;
 
@@ -47,21 +52,23 @@ public final class TokenCheck {
         this.tenants = tenants;
         this.clock = clock;
         this.refused = refused;
+        Authority authority = tenants.authority();
+        revocations = authority == null ? new Revocations(clock) : authority.revocations();
     }
 
     /** Checks a token for a request to a given tenant and document. */
     public Access forDocument(@Nullable String token, String tenantId, String documentId) {
-        return access(validate(token, tenantId, documentId));
+        return access(check(token, tenantId, documentId));
     }
 
     /** Checks a token for a request that contains neither tenant nor document; those of the token apply. */
     public Access forAny(@Nullable String token) {
-        return access(validate(token, null, null));
+        return access(check(token, null, null));
     }
 
     /** Checks a token for a request to a given tenant; the document of the token applies. */
     public Access forTenant(@Nullable String token, String tenantId) {
-        return access(validate(token, tenantId, null));
+        return access(check(token, tenantId, null));
     }
 
     /**
@@ -76,29 +83,54 @@ public final class TokenCheck {
                 now + CREATION_SECONDS), tenants.keys(creator.tenantId()).get(0));
     }
 
-    private Access access(TokenValidation validation) {
-        return switch (validation) {
+    /* A token with a valid signature has a credential. A revoked one has a response that its error lacks. */
+    private record Checked(TokenValidation validation, @Nullable Credential credential,
+            Access.@Nullable Denied revoked) {
+        Checked(TokenError error) {
+            this(new TokenValidation.Invalid(error), null, null);
+        }
+    }
+
+    private Access access(Checked checked) {
+        return switch (checked.validation) {
             case TokenValidation.Valid valid -> new Access.Granted(valid.claims());
             case TokenValidation.Invalid invalid -> {
                 refused.accept(invalid.error());
-                yield invalid.error().denied();
+                yield checked.revoked == null ? invalid.error().denied() : checked.revoked;
             }
         };
     }
 
+    /** Returns the credential of a token for a tenant that is valid apart from its scopes, or null. Not API. */
+    public @Nullable Credential identify(String token, String tenantId) {
+        Checked checked = check(token, tenantId, null);
+        return checked.validation instanceof TokenValidation.Invalid(TokenError error)
+                && !(error instanceof TokenError.MissingScope) ? null : checked.credential;
+    }
+
+    /** Returns an empty set of connections whose tokens are checked like these. Not API. */
+    public OpenConnections connections() {
+        return new OpenConnections(revocations, token -> check(token, null, null).credential, tenants::keys, clock);
+    }
+
     /**
-     * Checks a token and returns its claims, or the exact reason for rejecting it.
+     * Checks a token and returns its claims, or the exact reason for rejecting it. A revoked token counts as one that
+     * has just expired.
      *
      * @param token of the request, or null if it has none
      * @param tenantId of the request, or null if that of the token applies
      * @param documentId of the request, or null if that of the token applies
      */
     public TokenValidation validate(@Nullable String token, @Nullable String tenantId, @Nullable String documentId) {
+        return check(token, tenantId, documentId).validation;
+    }
+
+    private Checked check(@Nullable String token, @Nullable String tenantId, @Nullable String documentId) {
         if (token == null || token.isEmpty()) {
-            return new TokenValidation.Invalid(new TokenError.Missing());
+            return new Checked(new TokenError.Missing());
         }
         if (token.length() > CLAIMS.maxLength()) {
-            return new TokenValidation.Invalid(new TokenError.Malformed(token.length() + " characters, the limit is "
+            return new Checked(new TokenError.Malformed(token.length() + " characters, the limit is "
                     + CLAIMS.maxLength()));
         }
         JWSObject jws;
@@ -107,31 +139,37 @@ public final class TokenCheck {
             jws = JWSObject.parse(token);
             payload = JsonCasts.object(JsonValue.parse(jws.getPayload().toString(), CLAIMS), "claims");
         } catch (ParseException | ProtocolException | IllegalArgumentException e) {
-            return new TokenValidation.Invalid(new TokenError.Malformed(""));
+            return new Checked(new TokenError.Malformed(""));
         }
+        TokenClaims claims;
+        double notBefore;
         try {
-            TokenClaims claims = TokenClaims.read(payload);
-            double notBefore = payload.has("nbf") ? payload.number("nbf") : 0;
-            TokenError error = error(jws, claims, notBefore, tenantId, documentId);
-            return error == null ? new TokenValidation.Valid(claims) : new TokenValidation.Invalid(error);
+            claims = TokenClaims.read(payload);
+            notBefore = payload.has("nbf") ? payload.number("nbf") : 0;
         } catch (ProtocolException e) {
-            return new TokenValidation.Invalid(payload.has("exp")
-                    ? new TokenError.InvalidClaim(String.valueOf(e.getMessage()))
+            return new Checked(payload.has("exp") ? new TokenError.InvalidClaim(String.valueOf(e.getMessage()))
                     : new TokenError.MissingExpiry());
         }
+        List<byte[]> keys = tenants.keys(claims.tenantId());
+        if (keys.isEmpty()) {
+            return new Checked(new TokenError.UnknownTenant(claims.tenantId()));
+        }
+        byte[] key = !JWSAlgorithm.HS256.equals(jws.getHeader().getAlgorithm()) ? null
+                : keys.stream().filter(each -> signed(jws, each)).findFirst().orElse(null);
+        if (key == null) {
+            return new Checked(new TokenError.BadSignature(claims.tenantId()));
+        }
+        Credential credential = Credential.ofToken(claims, payload, key);
+        double now = clock.getAsLong() / 1000.0;
+        Access.Denied revoked = claims.expires() <= now ? null : revocations.denied(credential);
+        TokenError error = revoked != null ? new TokenError.Expired(Math.floor(now))
+                : error(claims, now, notBefore, tenantId, documentId);
+        return new Checked(error == null ? new TokenValidation.Valid(claims) : new TokenValidation.Invalid(error),
+                credential, revoked);
     }
 
-    private @Nullable TokenError error(JWSObject jws, TokenClaims claims, double notBefore, @Nullable String tenantId,
-            @Nullable String documentId) {
-        List<byte[]> keys = tenants.keys(claims.tenantId());
-        double now = clock.getAsLong() / 1000.0;
-        if (keys.isEmpty()) {
-            return new TokenError.UnknownTenant(claims.tenantId());
-        }
-        if (!JWSAlgorithm.HS256.equals(jws.getHeader().getAlgorithm())
-                || keys.stream().noneMatch(key -> signed(jws, key))) {
-            return new TokenError.BadSignature(claims.tenantId());
-        }
+    private static @Nullable TokenError error(TokenClaims claims, double now, double notBefore,
+            @Nullable String tenantId, @Nullable String documentId) {
         if (claims.expires() <= now) {
             return new TokenError.Expired(claims.expires());
         }

@@ -30,7 +30,7 @@ public sealed interface TokenError {
     /** The token was signed with another key or algorithm. */
     record BadSignature(String tenantId) implements TokenError {}
 
-    /** The token has expired. */
+    /** The token has expired, or was revoked. */
     record Expired(double expires) implements TokenError {}
 
     /** The token becomes valid later. */

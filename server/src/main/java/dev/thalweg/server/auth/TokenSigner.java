@@ -6,7 +6,9 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.MACSigner;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.internal.Credential;
 
 /** Signs document tokens with HS256. */
 public final class TokenSigner {
@@ -18,7 +20,16 @@ public final class TokenSigner {
      * @param key of the tenant, in UTF-8
      */
     public static String sign(TokenClaims claims, byte[] key) {
-        JWSObject token = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(claims.toJson().toJson()));
+        return sign(claims.toJson(), key);
+    }
+
+    /** Returns a signed token that can be revoked by its session and revision. Not API. */
+    public static String signCredential(Credential credential, byte[] key) {
+        return sign(credential.claims().toJson().with(Credential.CLAIM, credential.claim()), key);
+    }
+
+    private static String sign(JsonObject payload, byte[] key) {
+        JWSObject token = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(payload.toJson()));
         try {
             token.sign(new MACSigner(Tenants.filled(key)));
         } catch (JOSEException e) {

@@ -18,6 +18,8 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.session.DocumentConnection;
 import dev.thalweg.server.session.Frame;
 import dev.thalweg.server.session.Loop;
@@ -40,13 +42,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
     private static final JsonLimits FRAMES = new JsonLimits(256, Integer.MAX_VALUE);
-    /* The last second of the year 9999: the access does not expire. */
-    private static final double NEVER = 253_402_300_799.0;
 
     private final EmbeddedDocuments documents;
     private final DocumentKey key;
     private final ConnectRequest request;
-    private final TokenClaims claims;
+    private final Grant grant;
+    private final Credential credential;
     private final DeltaListener listener;
     private final Timers timers;
     private final Loop loop;
@@ -66,15 +67,16 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
     private Consumer<Boolean> congestion = begun -> {
     };
     private @Nullable Subscription patience;
+    private OpenConnections.@Nullable Entry entry;
 
-    EmbeddedConnection(EmbeddedDocuments documents, DocumentAccess access, DocumentKey key, ConnectionRequest request,
+    EmbeddedConnection(EmbeddedDocuments documents, Grant grant, DocumentKey key, ConnectionRequest request,
             DeltaListener listener, Timers timers) {
         this.documents = documents;
         this.key = key;
         this.request = new ConnectRequest(key.tenantId(), key.documentId(), null, request.client(), request.mode(),
                 ConnectRequest.VERSIONS, true);
-        this.claims = new TokenClaims(key.documentId(), key.tenantId(), access.scopes(), access.user(),
-                Math.floor(timers.now() / 1000), NEVER);
+        this.grant = grant;
+        credential = grant.credential(key.documentId());
         this.listener = listener;
         this.timers = timers;
         loop = documents.loops().get();
@@ -82,6 +84,11 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
     }
 
     void open() {
+        Failure revoked = grant.revoked(key.documentId());
+        if (revoked != null) {
+            timers.schedule(0, () -> finish(revoked));
+            return;
+        }
         try {
             documents.host().connect(key, this);
         } catch (RejectedExecutionException e) {
@@ -196,7 +203,7 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
 
     @Override
     public TokenClaims claims() {
-        return claims;
+        return credential.claims();
     }
 
     @Override
@@ -204,6 +211,12 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
         document = connection;
         if (left) {
             connection.leave();
+        } else if (grant.revocable() != null) {
+            entry = grant.revocable().connections().add(credential, connection.clientId(), false, loop::after,
+                    denied -> {
+                        leave();
+                        timers.schedule(0, () -> finish(Grant.failure(denied)));
+                    });
         }
     }
 
@@ -270,19 +283,23 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
 
     @Override
     public void close(String reason) {
+        stop();
+        timers.schedule(0, () -> finish(Failure.temporary(0, reason)));
+    }
+
+    private void stop() {
         left = true;
         if (patience != null) {
             patience.cancel();
         }
-        timers.schedule(0, () -> finish(Failure.temporary(0, reason)));
+        if (entry != null) {
+            entry.remove();
+        }
     }
 
     private void leave() {
         if (!left) {
-            left = true;
-            if (patience != null) {
-                patience.cancel();
-            }
+            stop();
             if (document != null) {
                 document.leave();
             }

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
 /** The requests of one client for one document. */
 final class EmbeddedDocumentService implements DocumentService {
     private final EmbeddedDocuments documents;
-    private final DocumentAccess access;
+    private final Grant grant;
     private final Timers timers;
     private final DocumentKey key;
 
-    EmbeddedDocumentService(EmbeddedDocuments documents, DocumentAccess access, Timers timers, String documentId) {
+    EmbeddedDocumentService(EmbeddedDocuments documents, Grant grant, Timers timers, String documentId) {
         this.documents = documents;
-        this.access = access;
+        this.grant = grant;
         this.timers = timers;
-        this.key = new DocumentKey(access.tenantId(), documentId);
+        this.key = new DocumentKey(grant.access().tenantId(), documentId);
     }
 
     @Override
@@ -43,14 +43,14 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
-        EmbeddedConnection connection = new EmbeddedConnection(documents, access, key, request, listener, timers);
+        EmbeddedConnection connection = new EmbeddedConnection(documents, grant, key, request, listener, timers);
         connection.open();
         return connection;
     }
 
     @Override
     public void deltas(int from, int to, Outcome<List<SequencedMessage>> outcome) {
-        documents.request(timers, outcome, () -> {
+        documents.request(grant, documentId(), timers, outcome, () -> {
             List<SequencedMessage> messages = new ArrayList<>();
             for (LoggedMessage message : documents.stored().history(key, from, to)) {
                 messages.add(message.read());
@@ -61,7 +61,7 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void latestSummary(Outcome<@Nullable StoredSummary> outcome) {
-        documents.<@Nullable StoredSummary>request(timers, outcome, () -> {
+        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome, () -> {
             String latest = documents.store().ref(key, key.documentId());
             return latest == null ? null : summary(latest);
         });
@@ -69,7 +69,7 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void versions(int count, Outcome<List<SummaryVersion>> outcome) {
-        documents.request(timers, outcome, () -> {
+        documents.request(grant, documentId(), timers, outcome, () -> {
             List<SummaryVersion> versions = new ArrayList<>();
             Version version = Version.latest(documents.store(), key);
             while (version != null && versions.size() < count) {
@@ -83,7 +83,7 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
-        documents.<@Nullable StoredSummary>request(timers, outcome, () -> summary(version));
+        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome, () -> summary(version));
     }
 
     private @Nullable StoredSummary summary(String version) throws dev.thalweg.json.ProtocolException {
@@ -95,8 +95,8 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void uploadSummary(SummaryNode.Tree tree, @Nullable String parent, Outcome<String> outcome) {
-        documents.request(timers, outcome, () -> {
-            EmbeddedServiceFactory.requireScope(access, Scopes.SUMMARY_WRITE);
+        documents.request(grant, documentId(), timers, outcome, () -> {
+            grant.require(Scopes.SUMMARY_WRITE);
             return documents.stored().upload(key, tree, parent);
         });
     }
@@ -104,15 +104,15 @@ final class EmbeddedDocumentService implements DocumentService {
     @Override
     public void createBlob(byte[] bytes, Outcome<String> outcome) {
         byte[] copy = bytes.clone();
-        documents.request(timers, outcome, () -> {
-            EmbeddedServiceFactory.requireScope(access, Scopes.WRITE);
+        documents.request(grant, documentId(), timers, outcome, () -> {
+            grant.require(Scopes.WRITE);
             return documents.stored().attach(key, copy);
         });
     }
 
     @Override
     public void readBlob(String id, Outcome<byte[]> outcome) {
-        documents.request(timers, outcome, () -> {
+        documents.request(grant, documentId(), timers, outcome, () -> {
             if (objects().objects().get(id) instanceof GitBlob blob) {
                 return blob.body().clone();
             }

@@ -7,6 +7,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.auth.internal.ProgramAccess;
 import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.session.DocumentHost;
@@ -31,7 +32,12 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         Executor threads, ResourceLimits limits) {
     /** Returns the documents of a tenant for a client whose thread runs the tasks of {@code timers}. */
     public ServiceFactory open(DocumentAccess access, Timers timers) {
-        return new EmbeddedServiceFactory(this, access, new ClientTimers(timers));
+        return new EmbeddedServiceFactory(this, new Grant(access, null), new ClientTimers(timers));
+    }
+
+    /** Does the same for an access that can be revoked. Not API. */
+    public ServiceFactory open(DocumentAccess access, ProgramAccess revocable, Timers timers) {
+        return new EmbeddedServiceFactory(this, new Grant(access, revocable), new ClientTimers(timers));
     }
 
     /** A request that reads or writes stored documents. */
@@ -41,7 +47,13 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
     }
 
     /** Performs a request on a thread that may block, and reports the result on the client's thread. */
-    <T extends @Nullable Object> void request(Timers timers, Outcome<T> outcome, Request<T> request) {
+    <T extends @Nullable Object> void request(Grant grant, String documentId, Timers timers, Outcome<T> outcome,
+            Request<T> request) {
+        Failure revoked = grant.revoked(documentId);
+        if (revoked != null) {
+            timers.schedule(0, () -> outcome.failed(revoked));
+            return;
+        }
         try {
             threads.execute(() -> {
                 Runnable result = result(outcome, request);

@@ -76,6 +76,9 @@ public final class DocumentClient {
     }
 
     private void connect(ConnectRequest request, @Nullable Consumer<@Nullable LatestSummary> latest) {
+        if (left) {
+            return;
+        }
         TokenLifetime renewal = lifetime;
         if (connection != null && renewal != null && renewal.renewing()) {
             renew(renewal, request);
@@ -188,7 +191,7 @@ public final class DocumentClient {
     private void renew(TokenLifetime renewal, ConnectRequest request) {
         if (context.tokens().forDocument(request.token(), request.tenantId(),
                 request.documentId()) instanceof Access.Granted granted) {
-            renewal.renew(granted.claims());
+            renewal.renew(granted.claims(), request.token());
         }
     }
 
@@ -247,6 +250,13 @@ public final class DocumentClient {
     /** Rejects a connection to a document. */
     public void refuse(ConnectError error) {
         peer.send(ServerFrames.connectError(error));
+    }
+
+    /* A client can ignore the request to close its socket, so it leaves the document now. */
+    private void dismiss(String reason) {
+        peer.close(POLICY_VIOLATION, reason);
+        leave();
+        connection = null;
     }
 
     /** Leaves the document. Further calls do nothing. */
@@ -315,7 +325,9 @@ public final class DocumentClient {
             }
             lifetime = new TokenLifetime(peer.loop(), context.clock(), claims,
                     seconds -> peer.send(ServerFrames.tokenExpiring(seconds)),
-                    () -> peer.close(POLICY_VIOLATION, "Token has expired"));
+                    () -> dismiss("Token has expired"));
+            lifetime.watch(context.connections(), request.token(), document.clientId(), false,
+                    denied -> dismiss(denied.message()));
         }
 
         @Override

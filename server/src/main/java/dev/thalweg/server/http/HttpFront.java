@@ -39,7 +39,7 @@ final class HttpFront {
     static final String SYNC_PATH = "/ws";
 
     private static final System.Logger LOG = System.getLogger(HttpFront.class.getName());
-    private static final String ALLOWED_METHODS = "GET,POST,PATCH,DELETE,OPTIONS";
+    private static final String ALLOWED_METHODS = "GET,POST,PUT,PATCH,DELETE,OPTIONS";
     private static final String DEFAULT_HEADERS = "authorization,content-type";
     private static final String ANONYMOUS = TenantExecutor.ANONYMOUS;
 

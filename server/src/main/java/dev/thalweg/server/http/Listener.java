@@ -8,6 +8,7 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.TokenCheck;
+import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.http.internal.connection.Certificates;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.connection.Connections;
@@ -77,6 +78,7 @@ public final class Listener {
     private volatile int port;
     private volatile @Nullable String deployment;
     private volatile long renewal = -1;
+    private volatile long keyCheck = -1;
 
     /**
      * @param stored the documents in the store
@@ -97,14 +99,15 @@ public final class Listener {
         TokenCheck tokens = new TokenCheck(options.tenants(), clock, settings.monitor()::refused);
         socketContext = new SocketContext(options.limits(), budgets, tokens, documents,
                 stored.storage(), threads, clock, fatal, new AtomicInteger(),
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(), tokens.connections());
         connections = new Connections(limits, fatal);
         RestAccess access = new RestAccess(tokens);
         polling = new Polling(socketContext);
         int count = limits.getInt(Limit.REQUEST_THREADS);
         sockets = settings.socketEndpoints();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
-                new RestRoutes(store, committer, access, stored.storage(), settings.leveeResponses()),
+                new RestRoutes(store, committer, access, stored.storage(), settings.leveeResponses(),
+                        options.tenants().authority()),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
                 new HealthRoute(this::health),
@@ -150,6 +153,8 @@ public final class Listener {
                 });
             });
         }
+        keyCheck = loops.vertx().setPeriodic(OpenConnections.KEY_MILLIS,
+                timer -> socketContext.connections().checkKeys());
         return loops.vertx().deployVerticle(Instance::new, new DeploymentOptions().setInstances(loops.count()))
                 .onSuccess(id -> deployment = id).toCompletionStage();
     }
@@ -186,6 +191,11 @@ public final class Listener {
         return socketContext.open().get();
     }
 
+    /** Returns the connections with a valid token. Not API. */
+    public OpenConnections connections() {
+        return socketContext.connections();
+    }
+
     /** Accepts no new connections and requests, so that a load balancer uses another service. WebSockets remain open. */
     public void refuse() {
         for (HttpServer server : servers) {
@@ -213,10 +223,12 @@ public final class Listener {
 
     /** Stops listening and closes all connections. */
     public CompletionStage<?> stop() {
+        socketContext.connections().close();
         if (ownsLoops) {
             return loops.end().toCompletionStage();
         }
         loops.vertx().cancelTimer(renewal);
+        loops.vertx().cancelTimer(keyCheck);
         String deployed = deployment;
         return deployed == null ? CompletableFuture.completedStage(null)
                 : loops.vertx().undeploy(deployed).toCompletionStage();

@@ -7,6 +7,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.internal.Authority;
+import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
@@ -51,10 +53,12 @@ public final class RestRoutes {
     private final RestAccess access;
     private final GitRoutes git;
     private final boolean leveeResponses;
+    private final @Nullable Authority authority;
 
     /** @param leveeResponses whether scripts with a {@code Bearer} token receive messages as from Levee */
     public RestRoutes(DocumentStore store, Committer committer, RestAccess access, DocumentStorage documents,
-            boolean leveeResponses) {
+            boolean leveeResponses, @Nullable Authority authority) {
+        this.authority = authority;
         this.leveeResponses = leveeResponses;
         this.store = store;
         Writes writes = new Writes(committer);
@@ -140,6 +144,9 @@ public final class RestRoutes {
                                 ? ProtocolState.initial(ProtocolState.readValues(body.array("values")))
                                 : ProtocolState.initial());
         documents.create(new DocumentKey(tenantId, id), parts.content(), parts.state());
+        if (authority != null) {
+            authority.created(new DocumentKey(tenantId, id), Credential.user(claims));
+        }
         return RestResponse.created(created(request, body, claims, id));
     }
 

@@ -3,6 +3,7 @@ package dev.thalweg.server.http.internal.socket;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.ServerLimits;
 import dev.thalweg.server.auth.TokenCheck;
+import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.http.internal.quota.Budgets;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.session.DocumentHost;
@@ -18,10 +19,11 @@ import java.util.function.LongSupplier;
  * @param clock returns milliseconds since 1970
  * @param open number of WebSockets, including those without a valid token
  * @param listeners the open WebSockets for local-first documents
+ * @param connections those with a valid token
  */
 public record SocketContext(ServerLimits limits, Budgets budgets, TokenCheck tokens, DocumentHost documents,
         DocumentStorage stored, Executor threads, LongSupplier clock, FatalErrors fatal, AtomicInteger open,
-        Set<SyncSocket> listeners) {
+        Set<SyncSocket> listeners, OpenConnections connections) {
     /** Runs a task on a thread that may block, and logs an unexpected exception. */
     public void block(Runnable task) {
         threads.execute(() -> {

@@ -138,11 +138,11 @@ public final class SyncSocket {
         switch (context.tokens().forAny(join.token())) {
             case Access.Denied denied -> peer.close(SyncSession.closingCode(denied.code(), denied.canRetry()),
                     denied.message());
-            case Access.Granted granted -> join(granted.claims(), join.kind(), renews);
+            case Access.Granted granted -> join(granted.claims(), join.token(), join.kind(), renews);
         }
     }
 
-    private void join(TokenClaims claims, @Nullable DocumentKind kind, boolean renews) {
+    private void join(TokenClaims claims, @Nullable String token, @Nullable DocumentKind kind, boolean renews) {
         if (claims.documentId().isEmpty()) {
             peer.close((short) SyncSession.READ_ONLY, "Token names no document");
             return;
@@ -166,6 +166,10 @@ public final class SyncSocket {
                 peer.send(HubMessages.tokenExpiring(seconds).toJson());
             }
         }, () -> peer.close((short) SyncSession.TOKEN_REJECTED, "Token has expired"));
+        lifetime.watch(context.connections(), token, name, true, denied -> {
+            peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
+            end();
+        });
         SyncSubscription joined = host.join(key, name, kind, new SyncHub.Listener() {
             @Override
             public void told(String text) {
@@ -197,8 +201,9 @@ public final class SyncSocket {
                 return false;
             }
             // After an invalid token the client may send another one until the old one expires.
-            if (context.tokens().forAny(HubMessages.readJoin(message).token()) instanceof Access.Granted granted) {
-                renewal.renew(granted.claims());
+            String token = HubMessages.readJoin(message).token();
+            if (context.tokens().forAny(token) instanceof Access.Granted granted) {
+                renewal.renew(granted.claims(), token);
             }
             return true;
         } catch (ProtocolException e) {

@@ -2,14 +2,17 @@ package dev.thalweg.server.http.internal.socket;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.Access;
+import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.session.Loop;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a connection when its token expires. Before that, it asks the client for a new token. Used on the connection's
- * loop.
+ * Closes a connection when its token expires or is revoked. Before it expires, it asks the client for a new token. Used
+ * on the connection's loop.
  */
 public final class TokenLifetime {
     /* A minute is sufficient to fetch a token. A token with a shorter lifetime is renewed in the second half of it. */
@@ -25,6 +28,8 @@ public final class TokenLifetime {
     private boolean noticed;
     private boolean over;
     private @Nullable Subscription timer;
+    private @Nullable OpenConnections connections;
+    private OpenConnections.@Nullable Entry entry;
 
     /**
      * @param clock returns milliseconds since 1970
@@ -39,6 +44,19 @@ public final class TokenLifetime {
         this.expired = expired;
         notice = notice();
         arm();
+    }
+
+    /**
+     * Adds the connection to those that can be revoked, until {@link #end}.
+     *
+     * @param token the one with the claims
+     * @param id of the client
+     * @param denied closes the connection, which must ignore its client from then on
+     */
+    public void watch(OpenConnections all, @Nullable String token, String id, boolean localFirst,
+            Consumer<Access.Denied> denied) {
+        connections = all;
+        entry = all.add(all.credential(token == null ? "" : token, claims), id, localFirst, loop::after, denied);
     }
 
     private double notice() {
@@ -79,12 +97,15 @@ public final class TokenLifetime {
      * Continues with a new token if it is for the same document, expires later, and has all permissions of the first
      * one: permissions are determined when a client connects.
      */
-    public void renew(TokenClaims others) {
+    public void renew(TokenClaims others, @Nullable String token) {
         if (!others.tenantId().equals(claims.tenantId()) || !others.documentId().equals(claims.documentId())
                 || !others.scopes().containsAll(claims.scopes()) || others.expires() <= claims.expires()) {
             return;
         }
         claims = others;
+        if (entry != null && connections != null && token != null) {
+            entry.replace(connections.credential(token, others));
+        }
         // The running timer reads the new times when it fires.
         noticed = false;
         notice = notice();
@@ -96,6 +117,9 @@ public final class TokenLifetime {
      */
     public void end() {
         over = true;
+        if (entry != null) {
+            entry.remove();
+        }
         Subscription running = timer;
         if (running != null) {
             running.cancel();

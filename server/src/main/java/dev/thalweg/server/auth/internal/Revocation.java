@@ -1,0 +1,66 @@
+package dev.thalweg.server.auth.internal;
+
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.TokenClaims;
+
+/**
+ * Invalidates tokens of a user that were issued before it.
+ *
+ * @param time milliseconds since 1970
+ * @param revision its position among the changes of the accounts, or {@link Credential#NO_REVISION}
+ */
+public record Revocation(Target target, Cause cause, long time, long revision) {
+    /**
+     * The tokens of a user that a revocation concerns.
+     *
+     * @param tenant empty for all tenants
+     * @param document empty for all documents
+     * @param session empty for tokens with and without a session
+     */
+    public record Target(String user, String tenant, String document, String session) {}
+
+    /** Why tokens are invalid. */
+    public enum Cause {
+        /** All are rejected with status 403. */
+        REVOKED,
+        /** Those that allow writing are rejected with status 401, after which clients request a new one. */
+        DEMOTED,
+        /** The same for those of the accounts that allow only reading. */
+        PROMOTED
+    }
+
+    /** Returns the end of the second of this revocation, in milliseconds since 1970. */
+    public long settled() {
+        return (time / 1000 + 1) * 1000;
+    }
+
+    /**
+     * Returns from when a credential of the target is invalid, in milliseconds since 1970, or {@link Long#MAX_VALUE}.
+     */
+    /*
+     * The accounts order their tokens and revocations exactly. Other tokens have only whole seconds, so those from the
+     * second of the revocation count as earlier. They stay valid until it ends: otherwise the token with which a client
+     * replaces a rejected one would be rejected, too.
+     */
+    long invalidates(Credential credential) {
+        TokenClaims claims = credential.claims();
+        boolean writes = claims.allows(Scopes.WRITE) || claims.allows(Scopes.SUMMARY_WRITE);
+        boolean ordered = credential.revision() != Credential.NO_REVISION && revision != Credential.NO_REVISION;
+        boolean concerned = switch (cause) {
+            case REVOKED -> true;
+            case DEMOTED -> writes;
+            case PROMOTED -> !writes && ordered;
+        };
+        if (!concerned) {
+            return Long.MAX_VALUE;
+        }
+        if (!target.session().isEmpty()) {
+            return 0;
+        }
+        if (ordered) {
+            return credential.revision() < revision ? 0 : Long.MAX_VALUE;
+        }
+        double issued = claims.issuedAt() * 1000;
+        return issued >= settled() ? Long.MAX_VALUE : issued >= settled() - 1000 ? settled() : 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** Revocation of tokens and of open connections. Start with {@code Authority}. */
+@NullMarked
+package dev.thalweg.server.auth.internal;
+
+import org.jspecify.annotations.NullMarked;
