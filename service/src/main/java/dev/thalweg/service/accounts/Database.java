@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Database {
     /** The history of these tables, separate from those of documents in the same database. */
     private static final String HISTORY = "account_history";
+    /* A release does not start if the first history has a migration that it does not know, but it ignores this one. */
+    private static final String HISTORY_OF_ADDITIONS = "account_addition_history";
     private static final int LOCK_MILLIS = 10_000;
 
     private final DataSource source;
@@ -33,6 +35,9 @@ public final class Database {
             var unused = Flyway.configure(Database.class.getClassLoader()).dataSource(source).table(HISTORY)
                     .locations("classpath:dev/thalweg/service/accounts").baselineOnMigrate(true).baselineVersion("0")
                     .ignoreMigrationPatterns(new String[0]).load().migrate();
+            var unusedAdditions = Flyway.configure(Database.class.getClassLoader()).dataSource(source)
+                    .table(HISTORY_OF_ADDITIONS).locations("classpath:dev/thalweg/service/access")
+                    .baselineOnMigrate(true).baselineVersion("0").load().migrate();
         } catch (FlywayException e) {
             throw new SQLException("the tables of accounts cannot be created: " + e.getMessage(), e);
         }

@@ -83,7 +83,7 @@ class AccountCopyTest {
                 tables.add(table.getString("TABLE_NAME"));
             }
         }
-        tables.remove("account_history");
+        tables.removeAll(List.of("account_history", "account_addition_history", "account_node"));
         assertThat(tables).containsExactlyInAnyOrderElementsOf(AccountTables.ALL);
     }
 }

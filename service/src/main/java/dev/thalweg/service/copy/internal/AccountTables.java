@@ -18,7 +18,9 @@ public final class AccountTables {
     /** The tables, those first to which others refer. */
     public static final List<String> ALL = List.of("account_user", "account_identity", "account_session",
             "account_tenant", "account_member", "account_invitation", "account_code", "account_webhook",
-            "account_webhook_delivery", "account_webhook_service", "account_webhook_document");
+            "account_webhook_delivery", "account_webhook_service", "account_webhook_document", "account_secret",
+            "account_document", "account_document_member", "account_document_invitation", "account_revision",
+            "account_revocation");
 
     private static final int BATCH = 1000;
 
@@ -70,7 +72,10 @@ public final class AccountTables {
         from.setAutoCommit(false);
         to.setAutoCommit(false);
         try (Statement delete = to.createStatement()) {
-            requireKnown(from);
+            requireKnown(from, "account_history", "");
+            if (exists(from, "account_addition_history")) {
+                requireKnown(from, "account_addition_history", "/dev/thalweg/service/access/");
+            }
             for (String table : ALL.reversed()) {
                 delete.executeUpdate("DELETE FROM " + table);
             }
@@ -95,11 +100,11 @@ public final class AccountTables {
     }
 
     /* A later release may have tables that would be left out. */
-    private static void requireKnown(Connection connection) throws SQLException {
+    private static void requireKnown(Connection connection, String history, String folder) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT script FROM account_history WHERE type = 'SQL'")) {
+                ResultSet row = statement.executeQuery("SELECT script FROM " + history + " WHERE type = 'SQL'")) {
             while (row.next()) {
-                if (Database.class.getResource(row.getString(1)) == null) {
+                if (Database.class.getResource(folder + row.getString(1)) == null) {
                     throw new SQLException("a later release has changed their tables (" + row.getString(1)
                             + "); use that release");
                 }
