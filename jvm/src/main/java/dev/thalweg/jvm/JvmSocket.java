@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.platform.TextSocket;
+import java.io.ByteArrayOutputStream;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -27,13 +28,15 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
     private final EventLoop loop;
     private final Listener listener;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-    private final ArrayDeque<String> queue = new ArrayDeque<>();
+    /* Texts and byte arrays. */
+    private final ArrayDeque<Object> queue = new ArrayDeque<>();
     private @Nullable WebSocket socket;
     private boolean sending;
     private boolean closing;
     private int waiting;
     /* The parts of an incomplete message. Used only by the reading thread. */
     private final StringBuilder partial = new StringBuilder();
+    private ByteArrayOutputStream partialBytes = new ByteArrayOutputStream();
     private boolean over;
 
     JvmSocket(EventLoop loop, Listener listener) {
@@ -48,12 +51,30 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
 
     @Override
     public void send(String text) {
+        enqueue(text);
+    }
+
+    @Override
+    public boolean carriesBytes() {
+        return true;
+    }
+
+    @Override
+    public void sendBytes(byte[] bytes) {
+        enqueue(bytes);
+    }
+
+    private static int length(Object message) {
+        return message instanceof String text ? text.length() : ((byte[]) message).length;
+    }
+
+    private void enqueue(Object message) {
         synchronized (this) {
             if (closing) {
                 return;
             }
-            queue.add(text);
-            waiting += text.length();
+            queue.add(message);
+            waiting += length(message);
             if (sending || socket == null) {
                 return;
             }
@@ -134,29 +155,53 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
         }
         if (!last) {
             partial.append(data);
-            loop.execute(() -> {
-                if (!over) {
-                    listener.progressed();
-                }
-            });
-            from.request(1);
+            deliver(from, listener::progressed);
             return null;
         }
         String text = partial.isEmpty() ? data.toString() : partial.append(data).toString();
         partial.setLength(0);
-        loop.execute(() -> {
-            if (!over) {
-                listener.received(text);
-            }
-            from.request(1);
-        });
+        deliver(from, () -> listener.received(text));
         return null;
+    }
+
+    private void deliver(WebSocket from, Runnable call) {
+        loop.execute(() -> {
+            try {
+                if (!over) {
+                    call.run();
+                }
+            } finally {
+                from.request(1);
+            }
+        });
     }
 
     @Override
     public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
-        loop.execute(() -> finish(1003, "binary messages are not supported"));
-        abort();
+        if (!listener.acceptsBytes()) {
+            loop.execute(() -> finish(1003, "binary messages are not supported"));
+            abort();
+            return null;
+        }
+        if (partialBytes.size() + data.remaining() > MAX_MESSAGE) {
+            loop.execute(() -> finish(1009, "a message exceeds the limit of " + MAX_MESSAGE + " bytes"));
+            abort();
+            return null;
+        }
+        byte[] part = new byte[data.remaining()];
+        data.get(part);
+        if (last && partialBytes.size() == 0) {
+            deliver(from, () -> listener.receivedBytes(part));
+            return null;
+        }
+        partialBytes.writeBytes(part);
+        if (last) {
+            byte[] whole = partialBytes.toByteArray();
+            partialBytes = new ByteArrayOutputStream();
+            deliver(from, () -> listener.receivedBytes(whole));
+        } else {
+            deliver(from, listener::progressed);
+        }
         return null;
     }
 
@@ -191,7 +236,7 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
      */
     private void pump() {
         while (true) {
-            String next;
+            Object next;
             WebSocket open;
             synchronized (this) {
                 open = socket;
@@ -207,8 +252,9 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
                         .whenComplete((same, error) -> ended.complete(null));
                 return;
             }
-            int length = next.length();
-            CompletableFuture<WebSocket> sent = open.sendText(next, true);
+            int length = length(next);
+            CompletableFuture<WebSocket> sent = next instanceof String text ? open.sendText(text, true)
+                    : open.sendBinary(ByteBuffer.wrap((byte[]) next), true);
             if (!sent.isDone()) {
                 var unused = sent.whenComplete((same, error) -> {
                     if (sent(length, error)) {

@@ -3,6 +3,7 @@ package dev.thalweg.web.platform;
 import dev.thalweg.platform.TextSocket;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
+import org.teavm.jso.typedarrays.Int8Array;
 import org.teavm.jso.websocket.WebSocket;
 
 /** Opens WebSockets with the browser's class or a compatible one. */
@@ -24,7 +25,14 @@ public final class BrowserSockets implements TextSocket.Factory {
     public TextSocket open(String url, TextSocket.Listener listener) {
         WebSocket socket = create(webSocket, url);
         socket.onOpen(event -> listener.opened());
-        socket.onMessage(event -> listener.received(event.getDataAsString()));
+        socket.setBinaryType("arraybuffer");
+        socket.onMessage(event -> {
+            if (isText(event)) {
+                listener.received(event.getDataAsString());
+            } else {
+                listener.receivedBytes(bytes(event).copyToJavaArray());
+            }
+        });
         // A close event follows. Without this listener, sockets of Node.js would throw the error and end the program.
         socket.onError(event -> {});
         socket.onClose(event -> listener.closed(event.getCode(), event.getReason()));
@@ -60,6 +68,15 @@ public final class BrowserSockets implements TextSocket.Factory {
     @JSBody(script = "return typeof WebSocket === 'undefined' ? undefined : WebSocket;")
     public static native JSObject own();
 
+    @JSBody(params = "event", script = "return typeof event.data === 'string';")
+    private static native boolean isText(JSObject event);
+
+    @JSBody(params = "event", script = "return new Int8Array(event.data);")
+    private static native Int8Array bytes(JSObject event);
+
+    @JSBody(params = {"socket", "bytes"}, script = "socket.send(bytes);")
+    private static native void transmit(WebSocket socket, Int8Array bytes);
+
     @JSBody(params = {"webSocket", "url"}, script = "return new webSocket(url);")
     private static native WebSocket create(JSObject webSocket, String url);
 
@@ -68,6 +85,18 @@ public final class BrowserSockets implements TextSocket.Factory {
         public void send(String text) {
             if (socket.getReadyState() == OPEN) {
                 socket.send(text);
+            }
+        }
+
+        @Override
+        public boolean carriesBytes() {
+            return true;
+        }
+
+        @Override
+        public void sendBytes(byte[] bytes) {
+            if (socket.getReadyState() == OPEN) {
+                transmit(socket, Int8Array.copyFromJavaArray(bytes));
             }
         }
 

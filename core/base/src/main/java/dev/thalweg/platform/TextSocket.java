@@ -1,9 +1,24 @@
 package dev.thalweg.platform;
 
-/** A connection that transfers text messages in order, for example a WebSocket. */
+/** A connection that transfers text messages in order, and possibly binary ones, for example a WebSocket. */
 public interface TextSocket {
     /** Sends a text message. Has no effect if the socket is closed. */
     void send(String text);
+
+    /** Returns whether this socket sends and receives binary messages. By default, it does not. */
+    default boolean carriesBytes() {
+        return false;
+    }
+
+    /**
+     * Sends a binary message, in order with the text messages. Has no effect if the socket is closed.
+     *
+     * @param bytes the message, which must not be modified afterwards
+     * @throws UnsupportedOperationException unless the socket {@linkplain #carriesBytes carries bytes}
+     */
+    default void sendBytes(byte[] bytes) {
+        throw new UnsupportedOperationException("this socket carries only text");
+    }
 
     /**
      * Returns the number of characters that were sent but not yet passed to the network, or 0 if the platform does not
@@ -28,6 +43,17 @@ public interface TextSocket {
 
         /** Called for each received message. */
         void received(String text);
+
+        /**
+         * Returns whether this listener handles binary messages. By default it does not, and a socket may close when it
+         * receives one. Can be called on any thread.
+         */
+        default boolean acceptsBytes() {
+            return false;
+        }
+
+        /** Called for each received binary message, if the listener {@linkplain #acceptsBytes accepts bytes}. */
+        default void receivedBytes(byte[] bytes) {}
 
         /**
          * Called when part of a message has arrived, which may take long on a slow connection. Not all platforms report

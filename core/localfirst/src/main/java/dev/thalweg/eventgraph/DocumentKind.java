@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -58,6 +59,11 @@ public enum DocumentKind {
             }
         }
         throw new ProtocolException("unknown kind of events: " + found);
+    }
+
+    /** Returns a codec for the binary messages of a new connection. For Thalweg's own use. */
+    public FrameCodec frameCodec() {
+        return new ConnectionCodec(this);
     }
 
     /** Returns the number of events of an operation in JSON. */

@@ -119,6 +119,17 @@ final class EventReader {
         batch.parent(batch.agent(run), batch.sequence(run) + index - starts.get(run));
     }
 
+    /** Returns the length of the operation that begins with a byte. */
+    static int readLength(int head, ByteSource in) throws ProtocolException {
+        int count = head >> 3 & 7;
+        return count > 0 ? count : in.number("a length", EventGraph.MAX_EVENTS) + EventFormat.SHORT_LENGTH + 1;
+    }
+
+    /** Returns its distance from the end of the previous operation. Call {@link #readLength} first. */
+    static int readMove(int head, ByteSource in) throws ProtocolException {
+        return (head & 7) == EventFormat.FAR ? in.signed("a position") : (head & 7) - EventFormat.NEAR;
+    }
+
     private void readOperations(int events) throws ProtocolException {
         int operations = in.number("the number of operations", in.left());
         batch.reserve(operations);
@@ -127,11 +138,8 @@ final class EventReader {
         for (int i = 0; i < operations; i++) {
             int head = in.next("an operation");
             int kind = head >> 6;
-            int count = head >> 3 & 7;
-            if (count == 0) {
-                count = in.number("a length", EventGraph.MAX_EVENTS) + EventFormat.SHORT_LENGTH + 1;
-            }
-            int move = (head & 7) == EventFormat.FAR ? in.signed("a position") : (head & 7) - EventFormat.NEAR;
+            int count = readLength(head, in);
+            int move = readMove(head, in);
             if (kind == OperationLog.MARK && !marks || count > left || Math.abs(move) > EventGraph.MAX_EVENTS) {
                 throw new ProtocolException("operation " + i + " of kind " + kind + " on " + count + " units, for "
                         + left + " events");

@@ -66,7 +66,8 @@ public record EventRun(EventId first, List<EventId> parents, int time, int lengt
         return runs;
     }
 
-    private static int measure(DocumentKind kind, EventId first, List<JsonValue> operations) throws ProtocolException {
+    /** Returns the number of events of a run's operations. */
+    static int measure(DocumentKind kind, EventId first, List<JsonValue> operations) throws ProtocolException {
         int length = 0;
         for (JsonValue operation : operations) {
             int more = kind.events(operation);

@@ -139,7 +139,7 @@ final class JsonBytes {
         return JsonCasts.object(read(readHead(in), in, Nesting.MAX + 1), "values");
     }
 
-    private static JsonValue read(int head, ByteSource in, int depth) throws ProtocolException {
+    static JsonValue read(int head, ByteSource in, int depth) throws ProtocolException {
         int rest = head >> 3;
         return switch (head & 7) {
             case CONSTANT -> constant(rest, in);

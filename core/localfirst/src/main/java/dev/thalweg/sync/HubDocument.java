@@ -24,7 +24,7 @@ final class HubDocument {
     /** The failure of a request from a replica of a deleted document. */
     static final Failure DELETED = Failure.permanent(SyncSession.DELETED, "the document was deleted");
     /* The size of a pull in characters, unless a single event is larger. */
-    private static final double MAX_PULL = 4 * 1024 * 1024;
+    static final double MAX_PULL = 4 * 1024 * 1024;
 
     final SyncJournal journal;
     final Deletions deletions;
@@ -122,21 +122,22 @@ final class HubDocument {
         return deletions.containsAny(identifiers);
     }
 
-    /** Returns the first events that a replica lacks. */
-    PullReply pull(Map<String, Integer> known, int limit, SyncState state) {
+    /** Returns the first events that a replica lacks, up to a number and a size in characters. */
+    PullReply pull(Map<String, Integer> known, int limit, double size, SyncState state) {
         PersistedDocument<?> document = journal.document();
         List<EventRun> events = document == null ? List.of()
-                : MessageSize.take(count -> document.eventsSince(known, count), Math.min(limit, maxPull), MAX_PULL);
+                : MessageSize.take(count -> document.eventsSince(known, count), Math.min(limit, maxPull), size);
         boolean more = document != null && !events.isEmpty()
                 && !document.eventsSince(VersionVectors.with(known, events), 1).isEmpty();
         return new PullReply(events, state, more);
     }
 
     /** Returns the response to a pull in JSON that was not {@linkplain #refusal refused}. */
-    JsonObject pull(JsonObject request, DocumentKind kind, Map<String, Integer> known) throws ProtocolException {
+    JsonObject pull(JsonObject request, DocumentKind kind, Map<String, Integer> known, double size)
+            throws ProtocolException {
         int limit = SyncJson.readLimit(request);
         if (kind == DocumentKind.SIGNED) {
-            return SyncJson.pullReply(pull(known, limit, state()));
+            return SyncJson.pullReply(pull(known, limit, size, state()));
         }
         JsonObject reply;
         if (request.has("position")) {
@@ -147,9 +148,9 @@ final class HubDocument {
             if (position > size() || digest(vector) != expected) {
                 return SyncJson.pullReply(new PullReply(List.of(), omitted, true));
             }
-            reply = SyncJson.pullReply(pull(vector, limit, omitted));
+            reply = SyncJson.pullReply(pull(vector, limit, size, omitted));
         } else {
-            reply = SyncJson.pullReply(pull(known, limit, state()));
+            reply = SyncJson.pullReply(pull(known, limit, size, state()));
             if (request.optionalBool("compare", false)) {
                 reply = reply.with("digest", JsonValue.of(digest(known)));
             }

@@ -1,8 +1,11 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +13,18 @@ import org.jspecify.annotations.Nullable;
  * {@link SyncHub#join}.
  */
 public final class HubMember {
-    private final SyncHub hub;
+    private final HubMembers members;
     private final String peer;
     private final @Nullable DocumentKind kind;
     private final SyncHub.Listener listener;
+    private final @Nullable Consumer<List<EventRun>> binary;
     private boolean left;
 
-    HubMember(SyncHub hub, String peer, @Nullable DocumentKind kind, SyncHub.Listener listener) {
-        this.hub = hub;
+    /** @param binary sends events as a binary message; null if the subscriber reads only JSON */
+    HubMember(HubMembers members, String peer, @Nullable DocumentKind kind, SyncHub.Listener listener,
+            @Nullable Consumer<List<EventRun>> binary) {
+        this.binary = binary;
+        this.members = members;
         this.peer = peer;
         this.kind = kind;
         this.listener = listener;
@@ -37,14 +44,14 @@ public final class HubMember {
      */
     public void received(String text, double now) throws ProtocolException {
         if (!left) {
-            hub.received(this, text, now);
+            members.received(this, text, now);
         }
     }
 
     /** Ends the subscription. Further calls have no effect. */
     public void leave() {
         left = true;
-        hub.leave(this);
+        members.leave(this);
     }
 
     /** Returns the kind of document that the subscriber expects, or null if it accepts any. */
@@ -57,6 +64,14 @@ public final class HubMember {
         if (!left) {
             listener.told(text);
         }
+    }
+
+    /** Sends events as a binary message. Returns false if the subscriber reads only JSON. */
+    boolean sendBinary(List<EventRun> runs) {
+        if (binary != null && !left) {
+            binary.accept(runs);
+        }
+        return binary != null;
     }
 
     void close(Failure why) {

@@ -10,6 +10,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.sync.internal.Frames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -101,6 +102,22 @@ public final class HubMessages {
      */
     public static JsonObject tokenExpiring(double seconds) {
         return message(TOKEN_EXPIRING).put("seconds", seconds).build();
+    }
+
+    /** Adds a request for binary messages to a join message, and the first pull if there is one. */
+    static JsonObject askForBinary(JsonObject join, @Nullable JsonObject pull) {
+        JsonObject binary = join.with("binary", JsonValue.of(Frames.VERSION));
+        return pull == null ? binary : binary.with("pull", pull);
+    }
+
+    /** Returns whether a message is a {@link #welcome}. */
+    static boolean isWelcome(JsonObject message) {
+        return JsonValue.of("welcome").equals(message.get("type"));
+    }
+
+    /** Returns {@code {"type":"welcome","binary","writes","now"}}, which accepts binary messages. */
+    static JsonObject welcome(boolean writes, double now) {
+        return message("welcome").put("binary", Frames.VERSION).put("writes", writes).put("now", now).build();
     }
 
     /** Returns whether a message is {@link #tokenExpiring}. */

@@ -53,7 +53,8 @@ final class MessageSize {
         return size;
     }
 
-    private static double size(JsonValue value) {
+    /** Returns the approximate size of a value in characters. */
+    static double size(JsonValue value) {
         double size = SMALL;
         if (value instanceof JsonString text) {
             size += text.value().length();

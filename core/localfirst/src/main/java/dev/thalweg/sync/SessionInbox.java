@@ -1,8 +1,6 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
 
 /**
  * Delays the messages of a new connection until the first pull has completed. Before that, events may belong to another
@@ -11,20 +9,15 @@ import java.util.function.Consumer;
 final class SessionInbox {
     private static final int MAX_MESSAGES = 10_000;
 
-    private final ArrayDeque<JsonValue> messages = new ArrayDeque<>();
-    private final Consumer<JsonValue> receiver;
+    private final ArrayDeque<Runnable> messages = new ArrayDeque<>();
     private boolean open;
-
-    SessionInbox(Consumer<JsonValue> receiver) {
-        this.receiver = receiver;
-    }
 
     boolean isOpen() {
         return open;
     }
 
-    /** Passes a message on or delays it. Returns false if too many are delayed. */
-    boolean add(JsonValue message) {
+    /** Runs the handling of a message or delays it. Returns false if too many are delayed. */
+    boolean add(Runnable message) {
         messages.add(message);
         if (open) {
             open();
@@ -32,11 +25,11 @@ final class SessionInbox {
         return messages.size() < MAX_MESSAGES;
     }
 
-    /** Passes on the delayed messages, and later ones immediately. */
+    /** Handles the delayed messages, and later ones immediately. */
     void open() {
         open = true;
         while (!messages.isEmpty()) {
-            receiver.accept(messages.remove());
+            messages.remove().run();
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * The presence of a session. Converts times to the server's clock, and sends the entries of this client again before
- * they expire. An entry is sent only when the hub has all events that the document had when the entry was set, so that
- * a cursor does not overtake the text that it refers to.
+ * they expire. An entry is sent only after all events that the document had when the entry was set, so that a cursor
+ * does not overtake the text that it refers to.
  */
 final class SessionPresence {
     /* The interval in milliseconds at which a client repeats its entries, long before they expire. */
@@ -41,8 +41,8 @@ final class SessionPresence {
         /** Returns the number of events of the document. */
         int events();
 
-        /** Returns how many of the first events the hub has. */
-        int acknowledged();
+        /** Returns how many of the first events the hub has, or will have before it handles the next message. */
+        int delivered();
 
         void send(JsonObject message);
     }
@@ -113,19 +113,19 @@ final class SessionPresence {
         sendReady();
     }
 
-    /** Sends the latest entry of each key whose events the hub has. */
+    /** Sends the latest entry of each key whose events are delivered. */
     void sendReady() {
         if (delayed.isEmpty() || !connection.isOpen()) {
             return;
         }
-        int acknowledged = connection.acknowledged();
+        int delivered = connection.delivered();
         Map<String, JsonObject> ready = new LinkedHashMap<>();
-        for (int i = 0; i < delayed.size() && delayed.get(i).events <= acknowledged; i++) {
+        for (int i = 0; i < delayed.size() && delayed.get(i).events <= delivered; i++) {
             ready.remove(delayed.get(i).place);
             ready.put(delayed.get(i).place, delayed.get(i).message);
         }
         if (!ready.isEmpty()) {
-            delayed.removeIf(each -> each.events <= acknowledged);
+            delayed.removeIf(each -> each.events <= delivered);
         }
         ready.values().forEach(connection::send);
     }

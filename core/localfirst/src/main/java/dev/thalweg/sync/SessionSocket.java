@@ -1,11 +1,13 @@
 package dev.thalweg.sync;
 
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
+import dev.thalweg.sync.internal.HubConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,6 @@ final class SessionSocket implements TextSocket.Listener {
     private static final double CONNECT_MILLIS = 20_000;
 
     private final Platform platform;
-    private final JsonObject join;
     private final Owner owner;
     private final TextSocket socket;
     private @Nullable Subscription timer;
@@ -24,11 +25,24 @@ final class SessionSocket implements TextSocket.Listener {
     /* The time by which a message must arrive. Most messages only move it; the timer is then not rescheduled. */
     private double deadline;
     private boolean beats;
+    /* Whether the server uses binary messages, and whether it has yet to respond to a ping. */
+    private boolean binary;
+    private boolean pinged;
     private boolean joined;
     private boolean over;
 
     /** Receives the events of a connection; none after {@link #close}. */
     interface Owner {
+        /** Returns the first message, given whether the socket could carry binary ones. */
+        JsonObject join(boolean carriesBytes);
+
+        /**
+         * The server has agreed to binary messages.
+         *
+         * @param writes whether it accepts pushes
+         */
+        void welcomed(SessionSocket socket, boolean writes);
+
         /**
          * The server has accepted the connection and its first message was passed to {@link #received}: a snapshot of
          * all presence.
@@ -37,15 +51,18 @@ final class SessionSocket implements TextSocket.Listener {
 
         void received(JsonValue message);
 
+        void received(byte[] frame);
+
         /** The server will close the connection soon unless it receives a new token. */
         void tokenExpiring();
 
         /**
-         * The server has sent its time.
+         * The server has sent its time or responded to a ping.
          *
-         * @param now milliseconds since 1970
+         * @param now milliseconds since 1970, or NaN after a ping
+         * @param periodic whether this happens every {@link Heartbeat#INTERVAL_MILLIS}
          */
-        void clock(double now);
+        void clock(double now, boolean periodic);
 
         /**
          * The connection was lost or could not be established.
@@ -57,9 +74,8 @@ final class SessionSocket implements TextSocket.Listener {
     }
 
     /** Starts to connect. */
-    SessionSocket(Platform platform, String url, JsonObject join, Owner owner) {
+    SessionSocket(Platform platform, String url, Owner owner) {
         this.platform = platform;
-        this.join = Heartbeat.ask(join);
         this.owner = owner;
         expect(CONNECT_MILLIS);
         socket = platform.sockets().open(url, this);
@@ -72,6 +88,10 @@ final class SessionSocket implements TextSocket.Listener {
 
     void send(JsonObject message) {
         socket.send(message.toJson());
+    }
+
+    void send(byte[] frame) {
+        socket.sendBytes(frame);
     }
 
     void close() {
@@ -88,7 +108,7 @@ final class SessionSocket implements TextSocket.Listener {
     public void opened() {
         if (!over) {
             expect(Heartbeat.timeout(0));
-            send(join);
+            send(Heartbeat.ask(owner.join(socket.carriesBytes())));
         }
     }
 
@@ -106,16 +126,26 @@ final class SessionSocket implements TextSocket.Listener {
         }
         Heartbeat beat = Heartbeat.read(message);
         beats |= beat != null;
-        // A server without heartbeats may be silent as long as nothing happens.
-        expect(beats ? Heartbeat.timeout(beat == null ? 0 : beat.bytes()) : Double.POSITIVE_INFINITY);
         if (beat != null) {
-            owner.clock(beat.now());
+            expect(Heartbeat.timeout(beat.bytes()));
+            owner.clock(beat.now(), beat.bytes() == 0);
+            return;
+        }
+        if (!joined && message instanceof JsonObject welcome && HubMessages.isWelcome(welcome)) {
+            binary = true;
+            owner.welcomed(this, !JsonValue.of(false).equals(welcome.get("writes")));
+            if (!beats && welcome.get("now") instanceof JsonNumber now) {
+                owner.clock(now.value(), false);
+            }
+            return;
+        }
+        heard();
+        if (text.equals(HubConnection.PONG)) {
+            owner.clock(Double.NaN, true);
+            return;
         }
         if (HubMessages.isTokenExpiring(message)) {
             owner.tokenExpiring();
-            return;
-        }
-        if (beat != null) {
             return;
         }
         boolean first = !joined;
@@ -127,10 +157,31 @@ final class SessionSocket implements TextSocket.Listener {
     }
 
     @Override
+    public boolean acceptsBytes() {
+        return true;
+    }
+
+    @Override
+    public void receivedBytes(byte[] bytes) {
+        if (!binary) {
+            lose(0, "the service sent a binary message before it agreed to them");
+        } else if (!over) {
+            heard();
+            owner.received(bytes);
+        }
+    }
+
+    @Override
     public void progressed() {
         if (!over && joined) {
-            expect(beats ? Heartbeat.timeout(0) : Double.POSITIVE_INFINITY);
+            heard();
         }
+    }
+
+    /* A server that has neither heartbeats nor binary messages does not know pings, and may be silent for any time. */
+    private void heard() {
+        pinged = false;
+        expect(beats ? Heartbeat.timeout(0) : binary ? Heartbeat.INTERVAL_MILLIS : Double.POSITIVE_INFINITY);
     }
 
     @Override
@@ -161,7 +212,11 @@ final class SessionSocket implements TextSocket.Listener {
             return;
         }
         double left = deadline - platform.timers().now();
-        if (left <= 0) {
+        if (left <= 0 && joined && !beats && !pinged) {
+            pinged = true;
+            socket.send(HubConnection.PING);
+            expect(Heartbeat.timeout(0));
+        } else if (left <= 0) {
             lose(0, "the service does not respond");
         } else {
             timerAt = deadline;

@@ -71,6 +71,13 @@ final class SessionTokens {
         }));
     }
 
+    /** Records what the server has said about a token. */
+    void permits(String token, boolean edits) {
+        if (token.equals(last)) {
+            writes = edits;
+        }
+    }
+
     /** Returns whether the last token permits edits, as far as that is known. */
     boolean allowEdits() {
         return writes;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /*
  * A client that also receives the hub's new events over a WebSocket has nothing to pull after an edit. It then knows
  * which events the hub has: those of the last pull, those pushed since, and those received.
+ *
+ * Over a WebSocket, which keeps the order, pushes are pipelined: a new edit is sent without waiting for the responses to
+ * earlier ones.
  *
  * Version vectors grow with the number of agents, so only a full pull exchanges them: the first one, and the first one
  * after a failure or a new connection. Other pulls name a position in the hub's order of events and the agents that
@@ -68,6 +72,8 @@ public final class SyncClient<C> {
     private final EventDigest digest;
     /* The events that the hub had at the last contact. */
     private PrefixVector hubVersion = new PrefixVector(Map.of(), 0);
+    /* These events, and those of the pushes that have no response yet. */
+    private PrefixVector sentVersion = new PrefixVector(Map.of(), 0);
     /* Whether hubVersion can be relied on. Otherwise the next exchange begins with a full pull. */
     private boolean upToDate;
     /* The number of events that the hub had at the last pull, or -1 if it does not say. */
@@ -83,6 +89,7 @@ public final class SyncClient<C> {
     private Runnable progress = () -> {};
     private IntSupplier sendable = () -> Integer.MAX_VALUE;
     private BooleanSupplier writable = () -> true;
+    private Predicate<List<EventRun>> pipelined = events -> false;
     private double pushSize = FIRST_PUSH;
     private double largestPush = LARGEST_PUSH;
     private int pullSize;
@@ -152,6 +159,23 @@ public final class SyncClient<C> {
         writable = allowed;
     }
 
+    /** Sends the pushes that a test accepts without waiting for the responses to earlier ones that it has accepted. */
+    void pipelineIf(Predicate<List<EventRun>> test) {
+        pipelined = test;
+    }
+
+    /** Returns the first request after {@link #reconnected}, unless the document changes until then. */
+    JsonObject firstPull() {
+        return SyncJson.pull(document.kind(), document.versionVector(), pullSize).with("compare", JsonValue.of(true));
+    }
+
+    /** Stops the current exchange because its requests will have no response. */
+    void interrupted() {
+        // A response may have been too large for the connection.
+        pullSize = current != null && current.pushes == 0 ? Math.max(1, pullSize / 2) : pullSize;
+        stop();
+    }
+
     /** Returns whether the last exchange failed because the hub or this replica rejected the events. */
     boolean isRejected() {
         return rejected;
@@ -180,9 +204,18 @@ public final class SyncClient<C> {
 
     /** Returns the number of the document's first events that the hub had at the last contact. */
     int acknowledgedEvents() {
+        return firstEvents(hubVersion);
+    }
+
+    /** Like {@link #acknowledgedEvents()}, but counts pipelined pushes as acknowledged. */
+    int deliveredEvents() {
+        return firstEvents(current != null && current.pushes > 0 && current.pipelining ? sentVersion : hubVersion);
+    }
+
+    private int firstEvents(PrefixVector version) {
         // The size of a signed document counts only the entries that it has received.
-        return document.kind() == DocumentKind.SIGNED || document.eventsSince(hubVersion, 1).isEmpty() ? document.size()
-                : hubVersion.prefix();
+        return document.kind() == DocumentKind.SIGNED || document.eventsSince(version, 1).isEmpty() ? document.size()
+                : version.prefix();
     }
 
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
@@ -240,6 +273,9 @@ public final class SyncClient<C> {
         if (current != null) {
             waiting.add(outcome);
             waitingPull |= pull;
+            if (current.pushes > 0 && current.pipelining) {
+                current.push();
+            }
             return;
         }
         Exchange started = new Exchange(outcome);
@@ -300,6 +336,7 @@ public final class SyncClient<C> {
 
     private void acknowledge(List<EventRun> events) {
         VersionVectors.add(events, hubVersion);
+        VersionVectors.add(events, sentVersion);
         VersionVectors.add(events, recent);
     }
 
@@ -357,6 +394,11 @@ public final class SyncClient<C> {
         private boolean comparing;
         /* The acknowledged events when the hub last reported missing dependencies. */
         private int stalledAt = -1;
+        /* The number of pushes without a response, and whether they are pipelined. */
+        private int pushes;
+        private boolean pipelining;
+        /* The number of calls of abandonPushes. */
+        private int round;
 
         Exchange(Outcome<SyncReport> outcome) {
             this.outcome = outcome;
@@ -406,6 +448,7 @@ public final class SyncClient<C> {
                     // Events may have arrived over the WebSocket after the hub had responded.
                     recent.forEach((agent, count) -> versions.merge(agent, count, Math::max));
                     hubVersion = versions;
+                    sentVersion = new PrefixVector(versions, 0);
                     upToDate = since == connection;
                     compared = true;
                     caughtUp(json, reply.state().versions());
@@ -507,34 +550,56 @@ public final class SyncClient<C> {
             if (current != this) {
                 return;
             }
-            if (!upToDate) {
+            List<EventRun> events = upToDate ? fresh() : List.of();
+            boolean ready = !events.isEmpty() && writable.getAsBoolean();
+            boolean overlaps = ready && pipelined.test(events);
+            if (pushes > 0 && !(pipelining && overlaps)) {
+                // The next response calls this method again.
+                return;
+            }
+            if (ready) {
+                pipelining = overlaps;
+                send(events);
+            } else if (!upToDate) {
                 pull();
-                return;
-            }
-            List<EventRun> events = fresh();
-            if (events.isEmpty()) {
+            } else if (events.isEmpty()) {
                 done();
-                return;
-            }
-            if (!writable.getAsBoolean()) {
+            } else {
                 failed(READ_ONLY);
-                return;
             }
+        }
+
+        private void send(List<EventRun> events) {
+            int sentIn = round;
+            pushes++;
+            VersionVectors.add(events, sentVersion);
             hub.push(document.kind(), document.agent(), events, new Outcome<>() {
                 @Override
                 public void succeeded(PushReply reply) {
-                    if (current == Exchange.this) {
+                    if (current == Exchange.this && sentIn == round) {
+                        pushes--;
                         pushed(events, reply);
                     }
                 }
 
                 @Override
                 public void failed(Failure failure) {
-                    if (current == Exchange.this) {
+                    if (current == Exchange.this && sentIn == round) {
+                        abandonPushes();
                         notPushed(events, failure);
                     }
                 }
             });
+            if (pipelining) {
+                progress.run();
+            }
+        }
+
+        /* Ignores the responses to all pushes so far. Their events are sent again unless a pull shows that they arrived. */
+        private void abandonPushes() {
+            round++;
+            pushes = 0;
+            sentVersion = new PrefixVector(hubVersion, hubVersion.prefix());
         }
 
         private void pushed(List<EventRun> sent, PushReply reply) {
@@ -555,6 +620,7 @@ public final class SyncClient<C> {
             } else {
                 // The pending runs may be these or those of another replica. A pull shows what the hub has stored.
                 stalledAt = acknowledgedEvents();
+                abandonPushes();
                 pull();
             }
         }
@@ -574,7 +640,7 @@ public final class SyncClient<C> {
     }
 
     private List<EventRun> fresh() {
-        Map<String, Integer> known = hubVersion;
+        Map<String, Integer> known = sentVersion;
         int limit = limits.maxPush();
         int allowed = sendable.getAsInt();
         if (allowed < document.size()) {

@@ -2,25 +2,22 @@ package dev.thalweg.sync;
 
 import dev.thalweg.byzantine.EntryCheck;
 import dev.thalweg.ephemeral.EphemeralLimits;
-import dev.thalweg.ephemeral.EphemeralMerge;
 import dev.thalweg.ephemeral.EphemeralState;
-import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.Merged;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,16 +46,12 @@ public final class SyncHub implements SyncTransport {
     private static final int UNREADABLE = 400;
     private static final int CONFLICT = 409;
 
-    /* The number of tombstones that are retained while a document is unloaded. */
-    private static final int MAX_DEPARTURES = 100;
-
     private final Journal storage;
     private final String stream;
     private final HubSettings settings;
     private final SyncLimits limits;
     private HubDocument stored;
-    private EphemeralStore presence;
-    private final Set<HubMember> members = new LinkedHashSet<>();
+    private final HubMembers members;
     private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
     private boolean writing;
     private boolean working;
@@ -70,11 +63,7 @@ public final class SyncHub implements SyncTransport {
         this.settings = settings;
         this.stored = stored;
         limits = settings.limits();
-        presence = noPresence(settings);
-    }
-
-    private static EphemeralStore noPresence(HubSettings settings) {
-        return new EphemeralStore("hub", settings.presence(), settings.maxPresence(), settings.maxPeerPresence());
+        members = new HubMembers(settings);
     }
 
     /**
@@ -135,26 +124,26 @@ public final class SyncHub implements SyncTransport {
      * unnoticed.
      */
     public boolean isIdle() {
-        return members.isEmpty() && queue.isEmpty() && !writing;
+        return members.size() == 0 && queue.isEmpty() && !writing;
     }
 
     /** Returns whether the document has no events and no presence. */
     public boolean isEmpty() {
-        return stored.journal.document() == null && presence.isEmpty();
+        return stored.journal.document() == null && members.presence().isEmpty();
     }
 
     /** Returns the estimated memory of the document in bytes. */
     public double memory() {
         PersistedDocument<?> document = stored.journal.document();
         // Two bytes per character.
-        return (document == null ? 0 : document.memory()) + 2.0 * presence.characters();
+        return (document == null ? 0 : document.memory()) + 2.0 * members.presence().characters();
     }
 
     /**
      * Returns the latest tombstones of presence. Pass them to {@link #restoreDepartures} when the hub is opened again.
      */
     public EphemeralState departures() {
-        return presence.departures(MAX_DEPARTURES);
+        return members.departures();
     }
 
     /**
@@ -163,7 +152,7 @@ public final class SyncHub implements SyncTransport {
      */
     public void restoreDepartures(EphemeralState departures) {
         try {
-            presence.merge(departures);
+            members.presence().merge(departures);
         } catch (ProtocolException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -193,7 +182,7 @@ public final class SyncHub implements SyncTransport {
         enqueueChecked(outcome, () -> {
             Failure refusal = stored.refusal(kind, known);
             if (refusal == null) {
-                outcome.succeeded(stored.pull(known, limit, stored.state()));
+                outcome.succeeded(stored.pull(known, limit, HubDocument.MAX_PULL, stored.state()));
             } else {
                 outcome.failed(refusal);
             }
@@ -202,13 +191,18 @@ public final class SyncHub implements SyncTransport {
 
     @Override
     public void pull(JsonObject request, Outcome<JsonObject> outcome) {
+        pull(request, HubDocument.MAX_PULL, outcome);
+    }
+
+    /** Pulls events up to a size in characters. */
+    void pull(JsonObject request, double size, Outcome<JsonObject> outcome) {
         enqueueChecked(outcome, () -> {
             try {
                 DocumentKind kind = SyncJson.readKind(request);
                 Map<String, Integer> known = SyncJson.readKnown(request);
                 Failure refusal = stored.refusal(kind, known);
                 if (refusal == null) {
-                    outcome.succeeded(stored.pull(request, kind, known));
+                    outcome.succeeded(stored.pull(request, kind, known, size));
                 } else {
                     outcome.failed(refusal);
                 }
@@ -317,18 +311,19 @@ public final class SyncHub implements SyncTransport {
         Outcome<StreamExtent> written = new Outcome<>() {
             @Override
             public void succeeded(StreamExtent extent) {
-                writing = false;
                 journal.compact();
-                try {
-                    outcome.succeeded(reply);
-                } finally {
-                    if (first) {
-                        closeOthers(document);
+                // Others first: the sender may continue with presence that refers to these events.
+                resume(() -> {
+                    try {
+                        if (first) {
+                            members.closeOthers(document);
+                        }
+                        List<EventRun> fresh = document.eventsFrom(known);
+                        members.broadcast(kind, fresh, hasOnly(events, fresh) ? peer : "");
+                    } finally {
+                        outcome.succeeded(reply);
                     }
-                    List<EventRun> fresh = document.eventsFrom(known);
-                    broadcast(HubMessages.events(kind, fresh), hasOnly(events, fresh) ? peer : "");
-                    work();
-                }
+                });
             }
 
             @Override
@@ -363,10 +358,12 @@ public final class SyncHub implements SyncTransport {
                 stored = opened;
                 PersistedDocument<?> document = opened.journal.document();
                 if (deleted || opened.journal.version() < version || opened.size() < known) {
-                    closeMembers(Failure.temporary(503, "the document was deleted or has lost events"));
-                    presence = deleted ? noPresence(settings) : presence;
+                    members.close(Failure.temporary(503, "the document was deleted or has lost events"));
+                    if (deleted) {
+                        members.clearPresence();
+                    }
                 } else if (document != null && document.size() > known) {
-                    broadcast(HubMessages.events(document.kind(), document.eventsFrom(known)), "");
+                    members.broadcast(document.kind(), document.eventsFrom(known), "");
                 }
                 resume(then);
             }
@@ -403,29 +400,13 @@ public final class SyncHub implements SyncTransport {
     private void close(Failure why) {
         writing = false;
         failure = why;
-        closeMembers(why);
-    }
-
-    private void closeMembers(Failure why) {
-        for (HubMember member : List.copyOf(members)) {
-            member.close(why);
-        }
+        members.close(why);
     }
 
     /* Whether the new events are only the pushed ones. Otherwise pending ones have become ready. */
     private static boolean hasOnly(List<EventRun> events, List<EventRun> fresh) {
         Map<String, Integer> pushed = VersionVectors.with(Map.of(), events);
         return VersionVectors.countMissing(VersionVectors.with(Map.of(), fresh), pushed) == 0;
-    }
-
-    /* Closes subscribers that expect another kind of document. */
-    private void closeOthers(PersistedDocument<?> document) {
-        for (HubMember member : List.copyOf(members)) {
-            DocumentKind kind = member.kind();
-            if (kind != null && kind != document.kind()) {
-                member.close(HubDocument.otherKind(document, kind));
-            }
-        }
     }
 
     private void enqueue(Outcome<?> outcome, Runnable task) {
@@ -511,59 +492,43 @@ public final class SyncHub implements SyncTransport {
      * @param listener receives the messages
      */
     public HubMember join(String peer, @Nullable DocumentKind kind, Listener listener) {
-        HubMember member = new HubMember(this, peer, kind, listener);
+        return add(new HubMember(members, peer, kind, listener, null), true);
+    }
+
+    /**
+     * Adds the client of a WebSocket. For Thalweg's own servers.
+     *
+     * @param join what the client has asked for
+     * @param service the id of the service, for the responses to pulls
+     * @param client receives the messages
+     * @param now milliseconds since 1970
+     */
+    public HubConnection connect(SocketJoin join, String service, HubConnection.Client client, double now) {
+        return new HubSocket(this, join, service, client, now, false);
+    }
+
+    /** Like {@link #connect}, for a client whose WebSocket has outlived an earlier instance of this hub. */
+    public HubConnection resume(SocketJoin join, String service, HubConnection.Client client, double now) {
+        return new HubSocket(this, join, service, client, now, true);
+    }
+
+    /** Adds a subscriber, or closes it if it expects another kind of document. */
+    HubMember add(HubMember member, boolean withSnapshot) {
         PersistedDocument<?> document = stored.journal.document();
+        DocumentKind kind = member.kind();
         if (document != null && kind != null && kind != document.kind()) {
             member.close(HubDocument.otherKind(document, kind));
-            return member;
+        } else {
+            members.add(member, withSnapshot);
         }
-        members.add(member);
-        listener.told(HubMessages.snapshot(presence.state()).toJson());
         return member;
     }
 
-    /** Processes a message from a subscriber, see {@link HubMember#received}. */
-    void received(HubMember member, String text, double now) throws ProtocolException {
-        presence.advance(now);
-        EphemeralState update = HubMessages.readUpdate(JsonValue.parse(text), member.peer(), now);
-        presence.permitGrowth(settings.refusal().get() == null);
-        EphemeralMerge merge = presence.mergeIfSpace(update);
-        if (merge == null) {
-            // The subscriber receives an update that reverts its own, and stays connected.
-            EphemeralState undo = presence.undo(update);
-            member.send(HubMessages.diff(undo).toJson());
-            merge = presence.mergeIfSpace(undo);
-        }
-        if (merge != null && !merge.fresh().isEmpty()) {
-            String diff = HubMessages.diff(merge.fresh()).toJson();
-            for (HubMember other : List.copyOf(members)) {
-                if (other != member) {
-                    other.send(diff);
-                }
-            }
-        }
+    HubMembers subscribers() {
+        return members;
     }
 
-    /** Removes a subscriber. If it was the last one of its peer, removes the peer's presence, too. */
-    void leave(HubMember member) {
-        if (!members.remove(member)) {
-            return;
-        }
-        List<HubMember> same = new ArrayList<>(members);
-        same.removeIf(other -> !other.peer().equals(member.peer()));
-        if (same.isEmpty()) {
-            int clock = presence.hasOf(member.peer())
-                    ? presence.leave(member.peer()).fresh().left().getOrDefault(member.peer(), 0) : 0;
-            broadcast(HubMessages.left(member.peer(), clock), "");
-        }
-    }
-
-    private void broadcast(JsonObject message, String exceptFor) {
-        String text = members.isEmpty() ? "" : message.toJson();
-        for (HubMember member : List.copyOf(members)) {
-            if (exceptFor.isEmpty() || !member.peer().equals(exceptFor)) {
-                member.send(text);
-            }
-        }
+    int maxPush() {
+        return limits.maxPush();
     }
 }

@@ -1,12 +1,12 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.bytes.Percent;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
+import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the type of a change of the document
  */
 /*
- * The WebSocket, over which events and presence of others arrive, and the exchange of events over HTTP can fail
- * independently. Each is retried with its own backoff. An exchange without a response also closes the WebSocket, which is
- * probably broken, too.
+ * Events and presence of others arrive over the WebSocket. Exchanges use it, too, if the service and the platform can, and
+ * otherwise HTTP. The connection and the exchanges can fail independently, and each is retried with its own backoff. An
+ * HTTP request without a response also closes the WebSocket, which is probably broken, too.
  *
  *            start            joined and exchanged
  *   OFFLINE ──────▶ CONNECTING ◀──────────────────▶ ONLINE       stop: from any state to OFFLINE
@@ -58,36 +58,22 @@ public final class SyncSession<C> {
      * local replica stays readable. An empty replica with a new agent can open a new document of the same name.
      */
     public static final int DELETED = 410;
-    /* The close code for a document of another kind than expected: 1003 of RFC 6455. */
-    private static final int OTHER_KIND = 1003;
-    /* The close code with which older servers reject tokens: 1008 of RFC 6455. */
-    private static final int POLICY = 1008;
-    private static final double SETTLED = 1_000;
 
     private final Platform platform;
-    private final String socketUrl;
     private final SessionTokens tokens;
     private final SessionPresence presence;
-    private final SessionInbox inbox = new SessionInbox(this::receive);
+    private final SessionInbox inbox = new SessionInbox();
     private final DocumentKind kind;
     private final Listener<C> listener;
     private final SyncClient<C> client;
-    private final RetryTimer reconnects;
+    private final SessionConnection connection;
     private final RetryTimer retries;
     private final List<Outcome<SyncClient.SyncReport>> waiting = new ArrayList<>();
     private State state = State.OFFLINE;
     private @Nullable Failure closed;
-    private @Nullable SessionSocket socket;
-    /* The number of connections so far. Results of earlier ones are ignored. */
-    private int connections;
-    private double joinedAt = Double.NaN;
-    /* The token that the server rejected last, and whether the current one was requested to replace a rejected one. */
-    private @Nullable String rejectedToken;
-    private boolean renewed;
     /* Whether an exchange has succeeded in this session. From then on, only permanent errors close it. */
     private boolean opened;
     private int rejections;
-    private boolean readOnly;
 
     /**
      * Returns the close code with which a server rejects a token.
@@ -205,13 +191,13 @@ public final class SyncSession<C> {
                             + presence.peer());
         }
         String web = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
-        socketUrl = (web.startsWith("http") ? "ws" + web.substring("http".length()) : web) + "/ws?peer_id="
-                + Percent.encode(document.agent());
-        client = new SyncClient<>(document, new HttpSyncTransport(platform.http(), web, tokens), limits,
+        SocketTransport transport = new SocketTransport(new HttpSyncTransport(platform.http(), web, tokens), kind);
+        client = new SyncClient<>(document, transport, limits,
                 changes -> notifyListener(() -> listener.changed(changes)));
+        client.pipelineIf(transport::carries);
         client.pushOnlyIf(tokens::allowEdits);
         client.onProgress(this::progressed);
-        reconnects = new RetryTimer(platform);
+        connection = new SessionConnection(platform, web, document, tokens, transport, new Connected());
         retries = new RetryTimer(platform);
     }
 
@@ -280,11 +266,9 @@ public final class SyncSession<C> {
     public void start() {
         if (state == State.OFFLINE || state == State.CLOSED) {
             closed = null;
-            // The new token may permit more.
-            readOnly = false;
             rejections = 0;
             become(State.CONNECTING);
-            connect();
+            connection.start();
         }
     }
 
@@ -297,21 +281,9 @@ public final class SyncSession<C> {
     }
 
     private void cancelAll() {
-        disconnect();
+        connection.disconnect();
         retries.cancel();
         client.stop();
-    }
-
-    private void disconnect() {
-        connections++;
-        reconnects.cancel();
-        inbox.close();
-        presence.disconnected();
-        SessionSocket open = socket;
-        socket = null;
-        if (open != null) {
-            open.close();
-        }
     }
 
     /** Exchanges new events with the hub. */
@@ -347,8 +319,7 @@ public final class SyncSession<C> {
 
     /** Sends new edits. One call after several edits is enough. */
     public void send() {
-        SessionSocket open = socket;
-        if (open != null && open.isJoined() && !retries.isPending()) {
+        if (connection.isJoined() && !retries.isPending()) {
             exchange(false, Outcome.ignored());
         }
         // Otherwise they are sent after connecting or with the next retry.
@@ -403,8 +374,7 @@ public final class SyncSession<C> {
         opened = true;
         rejections = 0;
         retries.reset();
-        SessionSocket open = socket;
-        if (state == State.CONNECTING && open != null && open.isJoined()) {
+        if (state == State.CONNECTING && connection.isJoined()) {
             become(State.ONLINE);
         }
         notifyListener(listener::synced);
@@ -422,7 +392,7 @@ public final class SyncSession<C> {
         }
         report(failure);
         if (failure.code() == 0 && !rejected) {
-            lost(failure);
+            connection.reconnect(failure);
             return;
         }
         retries.schedule(failure, this::sync);
@@ -486,7 +456,7 @@ public final class SyncSession<C> {
         return presence.now();
     }
 
-    /** Sets a presence entry, and sends it as soon as the hub has the edits that were made before. */
+    /** Sets a presence entry, and sends it after the edits that were made before. */
     public void set(String namespace, String key, JsonValue value) {
         presence.set(namespace, key, value);
     }
@@ -510,7 +480,7 @@ public final class SyncSession<C> {
 
         @Override
         public boolean isOpen() {
-            return inbox.isOpen() && !readOnly && tokens.allowEdits();
+            return inbox.isOpen() && connection.allowsPresence();
         }
 
         @Override
@@ -519,167 +489,119 @@ public final class SyncSession<C> {
         }
 
         @Override
-        public int acknowledged() {
-            return acknowledgedEvents();
+        public int delivered() {
+            return client.deliveredEvents();
         }
 
         @Override
         public void send(JsonObject message) {
-            if (socket != null && socket.isJoined()) {
-                socket.send(message);
-            }
+            connection.send(message);
         }
     }
 
     private void progressed() {
-        if (!inbox.isOpen() && socket != null && socket.isJoined() && client.isUpToDate()) {
+        if (!inbox.isOpen() && connection.isJoined() && client.isUpToDate()) {
             inbox.open();
             presence.repeat();
         }
         presence.sendReady();
     }
 
-    private void connect() {
-        disconnect();
-        int number = connections;
-        String rejected = rejectedToken;
-        tokens.get(rejected, new Outcome<>() {
-            @Override
-            public void succeeded(String token) {
-                if (number == connections) {
-                    renewed = rejected != null;
-                    joinedAt = Double.NaN;
-                    socket = new SessionSocket(platform, socketUrl, HubMessages.renewingJoin(token, kind),
-                            new Connected(token));
-                }
-            }
+    /** Receives the events of the WebSocket. */
+    private final class Connected implements SessionConnection.Session {
+        /* The number of connections that have ended. Their delayed messages are ignored. */
+        private int ended;
 
-            @Override
-            public void failed(Failure failure) {
-                if (number != connections) {
-                    return;
-                }
-                if (opened || failure.retryable()) {
-                    lost(failure);
-                    report(failure);
-                } else {
-                    close(failure);
-                }
-            }
-        });
-    }
-
-    /* Schedules a new connection. */
-    private void lost(Failure failure) {
-        disconnect();
-        if (platform.timers().now() - joinedAt > RetryTimer.LONGEST_DELAY) {
-            // A connection that fails immediately after joining does not reset the backoff.
-            reconnects.reset();
+        @Override
+        public boolean hasOpened() {
+            return opened;
         }
-        joinedAt = Double.NaN;
-        reconnects.schedule(failure, this::connect);
-    }
 
-    /** Receives the events of the current connection. */
-    private final class Connected implements SessionSocket.Owner {
-        private String token;
-
-        Connected(String token) {
-            this.token = token;
+        @Override
+        public JsonObject firstPull() {
+            return client.firstPull();
         }
 
         @Override
         public void joined() {
-            joinedAt = platform.timers().now();
-            rejectedToken = null;
             client.reconnected();
             sync();
         }
 
         @Override
-        public void received(JsonValue message) {
-            if (!inbox.add(message)) {
-                lost(0, "too many messages arrived before the document");
-            }
+        public boolean received(JsonValue message) {
+            return receive(() -> merge(message));
         }
 
         @Override
-        public void tokenExpiring() {
-            int number = connections;
-            tokens.get(token, new Outcome<>() {
-                @Override
-                public void succeeded(String renewal) {
-                    SessionSocket open = socket;
-                    if (open != null && number == connections) {
-                        token = renewal;
-                        open.send(HubMessages.renewingJoin(renewal, kind));
+        public boolean received(List<EventRun> events) {
+            return receive(() -> client.merge(kind, events));
+        }
+
+        private boolean receive(Merge merge) {
+            int number = ended;
+            return inbox.add(() -> client.whenMerging(() -> {
+                try {
+                    if (number == ended) {
+                        merge.run();
                     }
+                } catch (ProtocolException e) {
+                    // Requests the events again that the message may have had.
+                    report(Failure.temporary(0, "a message of the service cannot be applied: " + e.getMessage()));
+                    sync();
                 }
-
-                @Override
-                public void failed(Failure failure) {
-                    // The server will close the connection, and the next one requests a token again.
-                }
-            });
+            }));
         }
 
         @Override
-        public void clock(double now) {
-            presence.clock(now, Double.isNaN(joinedAt));
+        public void presenceLost() {
+            presence.repeat();
         }
 
         @Override
-        public void lost(int code, String reason) {
-            boolean wasJoined = !Double.isNaN(joinedAt);
-            boolean refused = !wasJoined && (code == POLICY || code == READ_ONLY);
-            if (code == OTHER_KIND) {
-                close(Failure.permanent(409, reason));
-                return;
+        public void clock(double now, boolean first) {
+            presence.clock(Double.isNaN(now) ? presence.now() : now, first);
+        }
+
+        @Override
+        public void disconnected() {
+            ended++;
+            inbox.close();
+            presence.disconnected();
+        }
+
+        @Override
+        public void interrupted() {
+            client.interrupted();
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            if (isInUse()) {
+                report(failure);
             }
-            if (renewed && (code == PERMANENT || !opened && refused && code == READ_ONLY)) {
-                close(Failure.permanent(code == PERMANENT ? 401 : 403, reason));
-                return;
-            }
-            if (refused || code == PERMANENT || code == TOKEN_REJECTED) {
-                rejectedToken = token;
-            }
-            if (code == TOKEN_REJECTED && platform.timers().now() - joinedAt > SETTLED) {
-                // The token was valid and has expired, so connect again without delay.
-                connect();
-                return;
-            }
-            readOnly |= wasJoined && code == READ_ONLY;
-            Failure failure = Failure.temporary(0, "the connection was lost: " + code + " " + reason);
-            SyncSession.this.lost(failure);
-            report(failure);
+        }
+
+        @Override
+        public void closed(Failure failure) {
+            close(failure);
         }
     }
 
-    private void receive(JsonValue message) {
-        int number = connections;
-        client.whenMerging(() -> {
-            if (number == connections) {
-                merge(message);
-            }
-        });
+    private interface Merge {
+        void run() throws ProtocolException;
     }
 
-    private void merge(JsonValue message) {
-        try {
-            switch (HubMessages.read(message)) {
-                case HubMessages.Told.Presence update -> {
-                    List<EphemeralChange> changes = HubMessages.isSnapshot(message)
-                            ? presence.replace(update.state()) : presence.merge(update.state());
-                    if (!changes.isEmpty()) {
-                        notifyListener(() -> listener.present(changes));
-                    }
+    private void merge(JsonValue message) throws ProtocolException {
+        switch (HubMessages.read(message)) {
+            case HubMessages.Told.Presence update -> {
+                List<EphemeralChange> changes = HubMessages.isSnapshot(message)
+                        ? presence.replace(update.state()) : presence.merge(update.state());
+                if (!changes.isEmpty()) {
+                    notifyListener(() -> listener.present(changes));
                 }
-                case HubMessages.Told.Events update -> client.merge(update.kind(), update.runs());
             }
-        } catch (ProtocolException e) {
-            // Requests the events again that the message may have had.
-            report(Failure.temporary(0, "a message of the service cannot be applied: " + e.getMessage()));
-            sync();
+            case HubMessages.Told.Events update -> client.merge(update.kind(), update.runs());
         }
     }
 }

@@ -20,6 +20,8 @@ import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +40,13 @@ final class SimulatedService {
     String id = "first";
     /** Whether pulls are answered as by released services, without id, position and digest. */
     boolean released;
+    /** Whether the sockets carry binary messages. */
+    boolean binary;
+    /** Whether the service sends heartbeats, and whether it accepts pushes on new sockets. */
+    boolean heartbeats = true;
+    boolean writes = true;
+    /** Why binary requests are rejected, or null. */
+    @Nullable Failure refusal;
     /** The number of characters in all requests, responses and messages. */
     long traffic;
     /** Responds to a request in place of the service; {@link #LOST} drops the request, null passes it on. */
@@ -83,6 +92,12 @@ final class SimulatedService {
         journal = restored;
         hub = open();
         List.copyOf(lines).forEach(line -> line.drop(1006, ""));
+    }
+
+    /** Continues with a new hub for the same journal, without closing the connections. */
+    void hibernate() {
+        hub = open();
+        lines.forEach(Line::resume);
     }
 
     /** Advances the time. Exceptions of tasks are ignored, as an event loop would only log them. */
@@ -214,10 +229,11 @@ final class SimulatedService {
     }
 
     /** A WebSocket. */
-    final class Line implements TextSocket {
+    final class Line implements TextSocket, HubConnection.Client {
         private final Listener listener;
         private final String peer;
-        private @Nullable HubMember member;
+        private @Nullable HubConnection member;
+        private @Nullable SocketJoin join;
         /** Whether all packets are lost. */
         boolean lost;
         private double busyUntil;
@@ -243,8 +259,49 @@ final class SimulatedService {
             });
         }
 
+        @Override
+        public boolean carriesBytes() {
+            return binary;
+        }
+
+        @Override
+        public void sendBytes(byte[] bytes) {
+            traffic += bytes.length;
+            after(LATENCY, () -> {
+                if (!lost && !over && member != null) {
+                    member.received(new HubConnection.Request(bytes, refusal));
+                }
+            });
+        }
+
+        private void resume() {
+            if (!over && join != null) {
+                member = hub.resume(join, id, this, now);
+            }
+        }
+
+        @Override
+        public void told(String message) {
+            deliver(message);
+        }
+
+        @Override
+        public void told(byte[] frame) {
+            traffic += frame.length;
+            after(LATENCY, () -> {
+                if (!lost && !over) {
+                    listener.receivedBytes(frame);
+                }
+            });
+        }
+
+        @Override
+        public void closed(Failure why) {
+            drop(HubConnection.closeCode(why), why.message());
+        }
+
         private void received(String text) {
-            HubMember joined = member;
+            HubConnection joined = member;
             try {
                 if (joined != null) {
                     joined.received(text, now);
@@ -258,21 +315,11 @@ final class SimulatedService {
                             ((JsonString) denied.get("message")).value());
                     return;
                 }
-                if (Heartbeat.isAskedFor(json)) {
+                if (heartbeats && Heartbeat.isAskedFor(json)) {
                     beat();
                 }
-                member = hub.join(peer, HubMessages.readJoin(json).kind(),
-                        new SyncHub.Listener() {
-                            @Override
-                            public void told(String message) {
-                                deliver(message);
-                            }
-
-                            @Override
-                            public void closed(Failure why) {
-                                drop(why.retryable() ? 1013 : 1003, why.message());
-                            }
-                        });
+                join = SocketJoin.read(peer, released ? json.with("binary", JsonValue.of(0)) : json, writes);
+                member = hub.connect(join, id, this, now);
             } catch (ProtocolException e) {
                 drop(1007, "" + e.getMessage());
             }
@@ -318,7 +365,7 @@ final class SimulatedService {
         @Override
         public void close() {
             over = true;
-            HubMember joined = member;
+            HubConnection joined = member;
             if (joined != null) {
                 joined.leave();
             }

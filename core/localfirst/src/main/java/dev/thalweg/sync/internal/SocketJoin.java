@@ -1,0 +1,58 @@
+package dev.thalweg.sync.internal;
+
+import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a hub needs to know about a WebSocket whose token was accepted.
+ *
+ * @param peer the id of the client
+ * @param kind the kind of document that it expects, or null for any
+ * @param writes whether it may push
+ * @param binary whether it uses binary messages; it has a kind then
+ * @param pull the body of its first pull, or null if it sends that later
+ */
+public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary,
+        @Nullable JsonObject pull) {
+    /**
+     * Reads the first message of a client.
+     *
+     * @throws ProtocolException if it is invalid
+     */
+    public static SocketJoin read(String peer, JsonValue message, boolean writes) throws ProtocolException {
+        JsonObject join = JsonCasts.object(message, "a message");
+        String kind = join.optionalString("kind");
+        boolean binary = join.get("binary") instanceof JsonNumber latest && latest.value() >= Frames.VERSION;
+        if (binary && kind == null) {
+            throw new ProtocolException("a join with binary must have a kind");
+        }
+        return new SocketJoin(peer, kind == null ? null : DocumentKind.read(kind), writes, binary,
+                binary ? join.optionalObject("pull") : null);
+    }
+
+    /** Returns a copy for a client that may push or not. */
+    public SocketJoin withWrites(boolean allowed) {
+        return new SocketJoin(peer, kind, allowed, binary, pull);
+    }
+
+    /** Returns everything except the pull, for a server that loses its memory but keeps its connections. */
+    public JsonObject toJson() {
+        return JsonObject.builder().put("peer", peer).putIfPresent("kind", kind == null ? null : kind.label())
+                .put("writes", writes).put("binary", binary ? Frames.VERSION : 0).build();
+    }
+
+    /**
+     * Reads {@link #toJson}, which may have the member {@code pull} in addition.
+     *
+     * @throws ProtocolException if it is invalid
+     */
+    public static SocketJoin of(JsonValue json) throws ProtocolException {
+        JsonObject object = JsonCasts.object(json, "a connection");
+        return read(object.string("peer"), object, object.optionalBool("writes", false));
+    }
+}
