@@ -89,6 +89,10 @@ export interface Emitter<Events> {
 
 /** Provides the access tokens of a client, normally by requesting them from the application's server. */
 export interface TokenProvider {
+    /**
+     * To refuse a user, throws an error with `canRetry: false` and a `statusCode` of 401, 403 (the default) or 404, or with
+     * `retryable` and `status`. An open document then closes with status 403. After other errors it asks again.
+     */
     fetchToken(request: TokenRequest): string | Promise<string>;
 }
 
@@ -158,6 +162,11 @@ export type InitialObjects<S extends ContainerSchema> = {
 export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extends WaitOptions {
     /** Sets the initial values of a new document. If several clients create it concurrently, one of them wins. */
     readonly initialize?: (initialObjects: InitialObjects<S>) => void;
+    /**
+     * Adds the objects of the schema that an existing document lacks, as empty ones. Clients that do so concurrently receive the
+     * same objects. If one is missing, the promise rejects with status 422 in a read-only client, and with 0 without a connection.
+     */
+    readonly addMissing?: boolean;
 }
 
 /** The schema of documents that are opened without one. */
@@ -195,7 +204,8 @@ export class ThalwegClient {
      * Opens a document, or creates it if it does not exist. It connects automatically. Without a schema, it has one
      * {@link SharedMap}, named `root`.
      *
-     * The promise rejects with status 422 if the document lacks an initial object of the schema or cannot be decoded.
+     * The promise rejects with status 422 if the document cannot be decoded, or lacks an initial object of the schema and
+     * {@link OpenOptions.addMissing} is not set.
      */
     open(id: string): Promise<Container<RootSchema>>;
     open<S extends ContainerSchema>(id: string, schema: S, options?: OpenOptions<S>): Promise<Container<S>>;
@@ -341,7 +351,15 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /** @deprecated Use {@link close}. This method does not send pending edits. */
     dispose(): void;
     readonly disposed: boolean;
+    /** Whether edits throw, because the user may only read. Without a connection, the last known value. */
     readonly readOnly: boolean;
+    /**
+     * Adds a listener for changes of {@link readOnly}. Edits that are pending when the user loses the right to write stay
+     * pending and are sent if it is granted again. Promises that wait for them reject with status 403.
+     *
+     * @returns a function that removes the listener
+     */
+    onReadOnlyChanged(listener: (readOnly: boolean) => void): () => void;
     /** Whether there are unacknowledged local edits. */
     readonly dirty: boolean;
     /** The local edits that the service has not acknowledged, for example after the document was closed by an error. */
@@ -370,7 +388,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     readonly quarantined: { readonly [path: string]: string };
     /** Resolves once the document is connected. Rejects if it is closed before. */
     connected(options?: WaitOptions): Promise<void>;
-    /** Resolves once the service has stored all local edits. Rejects if the document is closed before. */
+    /** Resolves once the service has stored all local edits. Rejects if the document is closed or becomes read-only before. */
     synced(options?: WaitOptions): Promise<void>;
     /** @deprecated Use {@link synced}. */
     saved(): Promise<void>;

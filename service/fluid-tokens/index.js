@@ -15,7 +15,8 @@ async function post(url, body, session) {
     throw failure(`${url} did not respond: ${cause.message}`, true, 0, response?.status, cause);
   }
   if (!response.ok) {
-    const temporary = response.status === 429 || response.status >= 500;
+    // Errors of the service repeat their status. Those of a proxy must not look like a refusal, which closes documents.
+    const temporary = answer.code !== response.status || response.status === 429 || response.status >= 500;
     throw failure(answer.message ?? `${url} responded with status ${response.status}`, temporary, answer.retryAfter,
       response.status);
   }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A service document. */
 final class ContainerDocument<T> extends SharedDocument<T> {
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
 
@@ -40,6 +41,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private final List<Answer<@Nullable Void>> waiting = new ArrayList<>();
     private final List<Value<?>> values = new ArrayList<>();
     private Container container;
+    /* Whether the user has lost the right to write, and results may still be pending from before. */
+    private boolean demoted;
     private UndoRedoStackManager undo;
     private @Nullable Presence presence;
     private @Nullable ServiceAudience audience;
@@ -59,6 +62,10 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             if (opened == container) {
                 on(event);
             }
+        });
+        Subscription unusedRights = opened.onReadOnlyChanged(readOnly -> {
+            demoted = readOnly;
+            readOnlyChanged(readOnly);
         });
         opened.replaceWhenOutdated(this::replaced);
     }
@@ -93,6 +100,9 @@ final class ContainerDocument<T> extends SharedDocument<T> {
                             "document " + id() + " was loaded again without some pending edits"));
                 }
             }
+        }
+        if (!ended() && next.readOnly() != previous.readOnly()) {
+            readOnlyChanged(next.readOnly());
         }
     }
 
@@ -160,8 +170,18 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             }
             case ContainerEvent.Closed closed -> {
                 if (!ended()) {
+                    if (closed.failure().code() == FORBIDDEN) {
+                        keepReadable(closed.failure());
+                    }
                     report(container.unsentEdits(), closed.failure().code() == NOT_FOUND ? value() : null,
                             closed.failure());
+                }
+            }
+            case ContainerEvent.ConnectionChanged changed when cannotSend() -> {
+                takeWaiting().forEach(answer -> answer.failed(readOnlyFailure()));
+                if (demoted) {
+                    demoted = false;
+                    failQuestions(readOnlyFailure());
                 }
             }
             case ContainerEvent.ChannelAttached attached -> {
@@ -173,6 +193,15 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             default -> {
             }
         }
+    }
+
+    /* Edits that were sent before the user lost the right to write are acknowledged while the client catches up. */
+    private boolean cannotSend() {
+        return container.readOnly() && container.connectionState() == ConnectionState.CONNECTED;
+    }
+
+    private Failure readOnlyFailure() {
+        return Failure.permanent(FORBIDDEN, "document " + id() + " is read-only now, so its pending edits cannot be sent");
     }
 
     private List<Answer<@Nullable Void>> takeWaiting() {
@@ -188,7 +217,9 @@ final class ContainerDocument<T> extends SharedDocument<T> {
 
     @Override
     void whenSynced(Answer<@Nullable Void> answer) {
-        if (container.dirty()) {
+        if (container.dirty() && cannotSend()) {
+            answer.failed(readOnlyFailure());
+        } else if (container.dirty()) {
             waiting.add(answer);
             container.flush();
         } else {
@@ -213,6 +244,11 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     @Override
     boolean hasPendingEdits() {
         return container.dirty();
+    }
+
+    @Override
+    boolean rejectsEdits() {
+        return container.readOnly();
     }
 
     @Override

@@ -114,7 +114,9 @@ public final class SessionTokenProvider implements TokenProvider {
         String message = answer.get("message") instanceof JsonString text ? text.value()
                 : uri + " responded with status " + status;
         double pause = answer.get("retryAfter") instanceof JsonNumber seconds ? seconds.value() * 1000 : 0;
-        throw new ServiceException(new Failure(status, message, status == 429 || status >= 500, pause));
+        // A proxy that answers for the service must not look like a refusal, which closes documents.
+        boolean own = JsonValue.of(status).equals(answer.get("code"));
+        throw new ServiceException(new Failure(status, message, !own || status == 429 || status >= 500, pause));
     }
 
     private static String text(JsonObject answer, String name) {

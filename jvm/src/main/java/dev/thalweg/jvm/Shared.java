@@ -57,6 +57,7 @@ public abstract class Shared<T> implements AutoCloseable {
     public static final class Answer<R extends @Nullable Object> implements Outcome<R>, Listener<R> {
         private final Shared<?> owner;
         private final CompletableFuture<R> future;
+        private boolean asked;
 
         private Answer(Shared<?> owner, CompletableFuture<R> future) {
             this.owner = owner;
@@ -85,7 +86,7 @@ public abstract class Shared<T> implements AutoCloseable {
         }
     }
 
-    /** Returns what a function returns for the value. A text can still be read after a failure has closed it. */
+    /** Returns what a function returns for the value. A text, or a document without access, stays readable. */
     public final <R extends @Nullable Object> R read(Function<? super T, ? extends R> function) {
         return inspect(() -> function.apply(value));
     }
@@ -107,11 +108,15 @@ public abstract class Shared<T> implements AutoCloseable {
      * Calls a method that reports its result to a callback.
      *
      * @param question gets the value and the callback
-     * @return the result; fails with a {@link ServiceException} if there is none, also when this is closed before
+     * @return the result; fails with a {@link ServiceException} if there is none, also when this is closed or
+     *         becomes read-only before
      */
     public final <R extends @Nullable Object> CompletableFuture<R> ask(
             BiConsumer<? super T, ? super Answer<R>> question) {
-        return future(answer -> question.accept(value, answer));
+        return this.<R>future(answer -> {
+            answer.asked = true;
+            question.accept(value, answer);
+        });
     }
 
     /** Notifies a listener after changes, local and remote: once for all that were made in one turn of the client's thread. */
@@ -225,6 +230,15 @@ public abstract class Shared<T> implements AutoCloseable {
             }
         });
         return future;
+    }
+
+    /** Fails the pending results of {@link #ask}. */
+    final void failQuestions(Failure failure) {
+        for (Answer<?> answer : List.copyOf(pending)) {
+            if (answer.asked) {
+                answer.failed(failure);
+            }
+        }
     }
 
     /** Notifies listeners at the end of this turn. */

@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.dds.Listeners;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -29,6 +30,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private final List<Failure> storeFailures = new ArrayList<>();
     private @Nullable Consumer<? super ServiceException> storeListener;
     private @Nullable Consumer<? super T> lostListener;
+    private final Listeners<Boolean> readOnlyListeners = new Listeners<>();
     private boolean disconnected;
 
     SharedDocument(JvmPlatform platform, String id, T value, Runnable onEnd) {
@@ -43,7 +45,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /**
      * Returns a future that completes when the service has stored all edits made so far. It waits while there is no connection.
-     * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}.
+     * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}, and with code 403 if the user may not write.
      */
     public final CompletableFuture<@Nullable Void> synced() {
         return future(this::whenSynced);
@@ -60,6 +62,27 @@ public abstract class SharedDocument<T> extends Shared<T> {
     /** Returns whether there are edits that the service has not acknowledged, including those of earlier openings. */
     public final boolean isDirty() {
         return inspect(this::hasPendingEdits);
+    }
+
+    /** Returns whether edits are rejected, because the user may only read. Without a connection, the last known value. */
+    public final boolean isReadOnly() {
+        return inspect(this::rejectsEdits);
+    }
+
+    /**
+     * Adds a listener for changes of {@link #isReadOnly}. Edits that are pending when the user loses the right to write
+     * stay pending, and are sent if it is granted again.
+     *
+     * @param listener receives the new value; runs on the client's thread
+     */
+    public final Subscription onReadOnlyChanged(Consumer<? super Boolean> listener) {
+        Subscription subscription = run(() -> readOnlyListeners.add(listener::accept));
+        return () -> platform().execute(subscription::cancel);
+    }
+
+    /** Notifies those listeners. */
+    final void readOnlyChanged(boolean readOnly) {
+        readOnlyListeners.tell(readOnly);
     }
 
     /**
@@ -186,7 +209,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * @param listener also receives the edits that were reported before it was set
      */
     public final void onUnsentEdit(Consumer<? super UnsentEdit> listener) {
-        this.<@Nullable Void>run(() -> {
+        this.<@Nullable Void>inspect(() -> {
             unsentListener = listener;
             reportUnsent(List.of());
             return null;
@@ -246,6 +269,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
     abstract ConnectionState state();
 
     abstract boolean hasPendingEdits();
+
+    abstract boolean rejectsEdits();
 
     abstract boolean revert(boolean redo);
 

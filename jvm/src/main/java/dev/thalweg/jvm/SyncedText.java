@@ -242,6 +242,11 @@ final class SyncedText extends SharedDocument<RichText> {
     }
 
     @Override
+    boolean rejectsEdits() {
+        return !session.allowsEdits();
+    }
+
+    @Override
     boolean revert(boolean redo) {
         int before = value().graph().size();
         var unused = redo ? value().redo(undo) : value().undo(undo);

@@ -12,8 +12,10 @@ import org.teavm.jso.core.JSPromise;
 @JSClass(name = "Acquisition")
 public final class JsAcquisition {
     private final Acquisition acquisition;
+    private final PendingWrites writes;
 
-    JsAcquisition(Acquisition acquisition) {
+    JsAcquisition(Acquisition acquisition, PendingWrites writes) {
+        this.writes = writes;
         this.acquisition = acquisition;
     }
 
@@ -37,7 +39,7 @@ public final class JsAcquisition {
 
     @JSExport
     public JSPromise<Object> complete(JSObject options) {
-        return JsPromises.<CompleteOutcome>outcome(options, acquisition::complete, outcome -> Js.out(switch (outcome) {
+        return writes.<CompleteOutcome>outcome(options, acquisition::complete, outcome -> Js.out(switch (outcome) {
             case CompleteOutcome.Completed completed -> Plain.outcome("completed").build();
             case CompleteOutcome.Returned returned -> Plain.outcome("returned").build();
             case CompleteOutcome.Aborted aborted -> Plain.outcome("aborted").build();

@@ -32,6 +32,10 @@ public abstract class JsChannel<E extends ChannelEvent> {
         return object;
     }
 
+    final PendingWrites writes() {
+        return container.writes;
+    }
+
     /** Returns the id of the data structure within its data store. */
     @JSExport
     @JSProperty

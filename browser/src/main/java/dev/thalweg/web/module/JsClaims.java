@@ -42,7 +42,7 @@ public final class JsClaims extends JsChannel<ClaimsEvent> {
 
     @JSExport
     public JSPromise<Object> claim(JSObject key, JSObject value, JSObject options) {
-        return JsPromises.<ClaimOutcome>outcome(options,
+        return writes().<ClaimOutcome>outcome(options,
                 outcome -> claims.claim(Js.text(key, "key"), Js.value(value, "value"), outcome), JsClaims::settled);
     }
 
@@ -53,7 +53,7 @@ public final class JsClaims extends JsChannel<ClaimsEvent> {
 
     @JSExport
     public JSPromise<Object> compareAndSet(JSObject key, JSObject value, JSObject options) {
-        return JsPromises.<ClaimOutcome>outcome(options,
+        return writes().<ClaimOutcome>outcome(options,
                 outcome -> claims.compareAndSet(Js.text(key, "key"), Js.value(value, "value"), outcome),
                 JsClaims::settled);
     }
@@ -65,7 +65,7 @@ public final class JsClaims extends JsChannel<ClaimsEvent> {
 
     @JSExport
     public JSPromise<Object> release(JSObject key, JSObject options) {
-        return JsPromises.<ClaimOutcome>outcome(options, outcome -> claims.release(Js.text(key, "key"), outcome),
+        return writes().<ClaimOutcome>outcome(options, outcome -> claims.release(Js.text(key, "key"), outcome),
                 JsClaims::settled);
     }
 

@@ -93,7 +93,9 @@ public final class JsClient {
         private @Nullable JsContainer created;
 
         Opening(JSObject schema, JSObject options) {
-            this.schema = Js.missing(schema) ? Structures.ROOT : Structures.schema(schema);
+            Structures.Schema wanted = Js.missing(schema) ? Structures.ROOT : Structures.schema(schema);
+            this.schema = truthy(Js.member(options, "addMissing"))
+                    ? new Structures.Schema(wanted.structures().addMissing(), wanted.typed()) : wanted;
             initialize = Js.member(options, "initialize");
             if (!Js.missing(initialize)) {
                 Js.function(initialize, "initialize");

@@ -42,6 +42,7 @@ public final class JsContainer {
     private static final double CLOSE_MILLIS = 5_000;
     private static final String CHANGED = "changed";
 
+    final PendingWrites writes;
     private final Container container;
     private final Platform platform;
     /* Each data structure has one JavaScript object, so that references can be compared. */
@@ -62,6 +63,7 @@ public final class JsContainer {
         this.container = container;
         this.platform = platform;
         this.typed = typed;
+        writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
         Subscription unused = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
@@ -150,7 +152,8 @@ public final class JsContainer {
 
     @JSExport
     public JSPromise<Object> uploadBlob(JSObject bytes, JSObject options) {
-        return this.<Handle>start(options, outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), outcome),
+        return this.<Handle>start(options,
+                writes.whilePermitted(outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), outcome), late -> {}),
                 handle -> Js.out(handle.toJson()));
     }
 
@@ -200,7 +203,7 @@ public final class JsContainer {
     }
 
     private void endWhenSynced(Outcome<Boolean> outcome) {
-        if (offline || !container.attached() || !container.dirty()) {
+        if (offline || !container.attached() || !container.dirty() || writes.areRefused()) {
             end();
             outcome.succeeded(true);
             return;
@@ -216,7 +219,7 @@ public final class JsContainer {
         };
         waiting.add(platform.timers().schedule(CLOSE_MILLIS, finish));
         waiting.add(container.subscribe(event -> {
-            if (container.disposed() || !container.dirty()) {
+            if (container.disposed() || !container.dirty() || writes.areRefused()) {
                 finish.run();
             }
         }));
@@ -254,6 +257,12 @@ public final class JsContainer {
         return container.readOnly();
     }
 
+    /** Adds a listener, and returns a function that removes it. */
+    @JSExport
+    public JSObject onReadOnlyChanged(JSObject listener) {
+        return JsListeners.unsubscribe(container.onReadOnlyChanged(JsListeners.ofFlag(listener)));
+    }
+
     @JSExport
     @JSProperty
     public boolean isDirty() {
@@ -286,7 +295,9 @@ public final class JsContainer {
 
     @JSExport
     public JSPromise<Object> synced(JSObject options) {
-        return until(options, () -> !container.dirty());
+        return this.<Boolean>start(options,
+                writes.whilePermitted(outcome -> until(() -> !container.dirty(), outcome), late -> {}),
+                done -> Js.undefined());
     }
 
     /**

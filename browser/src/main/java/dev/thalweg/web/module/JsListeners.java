@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,15 @@ final class JsListeners {
     static JSObject unsubscribe(Subscription subscription) {
         return function(subscription::cancel);
     }
+
+    /** Converts a function that receives a boolean. */
+    static Listener<Boolean> ofFlag(JSObject listener) {
+        JSObject function = Js.function(listener, "listener");
+        return flag -> call(function, flag);
+    }
+
+    @JSBody(params = {"listener", "flag"}, script = "listener(!!flag);")
+    private static native void call(JSObject listener, boolean flag);
 
     @JSBody(params = "end", script = "return end;")
     private static native JSObject function(Unsubscribe end);

@@ -60,7 +60,7 @@ public final class JsPacts extends JsChannel<PactEvent> {
 
     @JSExport
     public JSPromise<Object> set(JSObject key, JSObject value, JSObject options) {
-        return JsPromises.<PactOutcome>outcome(options,
+        return writes().<PactOutcome>outcome(options,
                 outcome -> pacts.set(Js.text(key, "key"), Js.value(value, "value"), outcome), JsPacts::settled);
     }
 
@@ -71,7 +71,7 @@ public final class JsPacts extends JsChannel<PactEvent> {
 
     @JSExport
     public JSPromise<Object> delete(JSObject key, JSObject options) {
-        return JsPromises.<PactOutcome>outcome(options, outcome -> pacts.delete(Js.text(key, "key"), outcome),
+        return writes().<PactOutcome>outcome(options, outcome -> pacts.delete(Js.text(key, "key"), outcome),
                 JsPacts::settled);
     }
 

@@ -1,6 +1,5 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.function.Consumer;
@@ -52,20 +51,5 @@ final class JsPromises {
                 }
             });
         });
-    }
-
-    /** Starts an operation that reports failures as values. */
-    static <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert) {
-        return outcome(options, call, convert, late -> {});
-    }
-
-    /**
-     * Starts an operation that reports failures as values.
-     *
-     * @param late receives the result if the signal was aborted before
-     */
-    static <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert,
-            Consumer<T> late) {
-        return JsPromises.<T>start(options, outcome -> call.accept(outcome::succeeded), convert, late);
     }
 }

@@ -54,7 +54,7 @@ public final class JsQueue extends JsChannel<QueueEvent> {
 
     @JSExport
     public JSPromise<Object> add(JSObject value, JSObject options) {
-        return JsPromises.<AddOutcome>outcome(options, outcome -> queue.add(Js.value(value, "value"), outcome),
+        return writes().<AddOutcome>outcome(options, outcome -> queue.add(Js.value(value, "value"), outcome),
                 outcome -> Js.out(switch (outcome) {
                     case AddOutcome.Added added -> Plain.outcome("added").build();
                     case AddOutcome.Aborted aborted -> Plain.outcome("aborted").build();
@@ -69,7 +69,7 @@ public final class JsQueue extends JsChannel<QueueEvent> {
 
     @JSExport
     public JSPromise<Object> acquire(JSObject options) {
-        return JsPromises.<AcquireOutcome>outcome(options, queue::acquire, JsQueue::acquired, JsQueue::giveBack);
+        return writes().<AcquireOutcome>outcome(options, queue::acquire, this::acquired, JsQueue::giveBack);
     }
 
     /** For Java programs: calls it without options. */
@@ -79,7 +79,7 @@ public final class JsQueue extends JsChannel<QueueEvent> {
 
     @JSExport
     public JSPromise<Object> waitAndAcquire(JSObject options) {
-        return JsPromises.<AcquireOutcome>outcome(options, queue::waitAndAcquire, JsQueue::acquired,
+        return writes().<AcquireOutcome>outcome(options, queue::waitAndAcquire, this::acquired,
                 JsQueue::giveBack);
     }
 
@@ -95,11 +95,11 @@ public final class JsQueue extends JsChannel<QueueEvent> {
         }
     }
 
-    private static Object acquired(AcquireOutcome outcome) {
+    private Object acquired(AcquireOutcome outcome) {
         return switch (outcome) {
             case AcquireOutcome.Acquired acquired -> {
                 JSObject result = Js.out(Plain.outcome("acquired").build());
-                Js.define(result, "acquisition", new JsAcquisition(acquired.acquisition()));
+                Js.define(result, "acquisition", new JsAcquisition(acquired.acquisition(), writes()));
                 yield result;
             }
             case AcquireOutcome.Empty empty -> Js.out(Plain.outcome("empty").build());

@@ -43,7 +43,7 @@ public final class JsRegisters extends JsChannel<RegisterEvent> {
 
     @JSExport
     public JSPromise<Object> write(JSObject key, JSObject value, JSObject options) {
-        return JsPromises.<WriteOutcome>outcome(options,
+        return writes().<WriteOutcome>outcome(options,
                 outcome -> registers.write(Js.text(key, "key"), Js.value(value, "value"), outcome),
                 outcome -> Js.out(switch (outcome) {
                     case WriteOutcome.Won won -> Plain.outcome("won").build();

@@ -59,7 +59,7 @@ public final class JsTasks extends JsChannel<TaskEvent> {
 
     @JSExport
     public JSPromise<Object> volunteerForTask(JSObject task, JSObject options) {
-        return JsPromises.<TaskOutcome>outcome(options, outcome -> tasks.volunteer(Js.text(task, "task"), outcome),
+        return writes().<TaskOutcome>outcome(options, outcome -> tasks.volunteer(Js.text(task, "task"), outcome),
                 outcome -> Js.out(switch (outcome) {
                     case TaskOutcome.Assigned assigned -> Plain.outcome("assigned").build();
                     case TaskOutcome.Completed completed -> Plain.outcome("completed").build();

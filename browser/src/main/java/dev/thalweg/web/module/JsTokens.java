@@ -23,7 +23,7 @@ final class JsTokens implements TokenProvider {
 
     @JSFunctor
     private interface Rejected extends JSObject {
-        void accept(String message);
+        void accept(int status, String message, boolean retryable, double afterMillis);
     }
 
     @Override
@@ -39,15 +39,24 @@ final class JsTokens implements TokenProvider {
                     if (text != null) {
                         outcome.succeeded(text);
                     }
-                }, message -> outcome.failed(Failure.temporary(0, "tokenProvider: " + message)));
+                }, (status, message, retryable, after) -> outcome.failed(
+                        new Failure(status, "tokenProvider: " + message, retryable, after)));
     }
 
     /*
      * The callbacks run outside of the promise: it would report an exception of theirs as a rejection of the provider.
+     * Errors have the members of Fluid's errors, or those of a ThalwegError.
      */
     @JSBody(params = {"provider", "request", "resolved", "rejected"}, script = """
             new Promise(function(resolve) { resolve(provider.fetchToken(request)); }).then(
               function(token) { setTimeout(function() { resolved(token); }, 0); },
-              function(e) { setTimeout(function() { rejected(String(e && e.message || e)); }, 0); });""")
+              function(thrown) {
+                var e = Object(thrown), retryable = e.canRetry !== false && e.retryable !== false;
+                var after = e.retryAfterSeconds * 1000 || +e.retryAfterMillis;
+                setTimeout(function() {
+                  rejected((e.statusCode | 0) || (e.status | 0) || (retryable ? 0 : 403), String(e.message || thrown),
+                    retryable, after > 0 && isFinite(after) ? after : 0);
+                }, 0);
+              });""")
     private static native void fetch(JSObject provider, JSObject request, Resolved resolved, Rejected rejected);
 }

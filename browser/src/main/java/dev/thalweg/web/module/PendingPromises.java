@@ -12,6 +12,15 @@ final class PendingPromises {
 
     /** Returns an operation that fails when {@link #fail} is called before it has a result. */
     <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call) {
+        return untilClosed(call, late -> {});
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param late receives a result that arrives after the failure
+     */
+    <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call, Consumer<T> late) {
         return outcome -> {
             pending.add(outcome);
             try {
@@ -20,6 +29,8 @@ final class PendingPromises {
                     public void succeeded(T value) {
                         if (pending.remove(outcome)) {
                             outcome.succeeded(value);
+                        } else {
+                            late.accept(value);
                         }
                     }
 

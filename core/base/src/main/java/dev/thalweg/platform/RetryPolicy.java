@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * service itself use this definition.
  *
  * <p>An error is permanent only if neither waiting nor a new token can resolve it: a token signed with a wrong key, a
- * document of another type, an invalid name, or an edit that was rejected {@link #MAX_REJECTIONS} times in a row.
+ * user without access, a document of another type, an invalid name, or an edit that was rejected {@link #MAX_REJECTIONS} times in a row.
  * Everything else is retried after a {@link Backoff}, and pending edits are kept. {@link Failure#retryable} has the
  * result.
  *
@@ -95,6 +95,17 @@ public final class RetryPolicy {
         int status = failure.code();
         return failure.retryable() && (status < 400 || status == TIMEOUT || status == TOO_MANY
                 || status >= SERVER_ERROR && status != NOT_IMPLEMENTED);
+    }
+
+    /**
+     * Returns the failure of an open document whose token provider has failed: permanent and with code 403 if the
+     * provider has refused the user, otherwise temporary.
+     */
+    public static Failure withoutToken(Failure ofProvider) {
+        int status = ofProvider.code();
+        boolean refused = !ofProvider.retryable() && (status == UNAUTHORIZED || status == FORBIDDEN);
+        return new Failure(refused ? FORBIDDEN : 0, (refused ? "no access: " : "there is no token: ")
+                + ofProvider.message(), !refused, ofProvider.retryAfterMillis());
     }
 
     /** Returns the body as an object, or null if it is not a JSON object. */

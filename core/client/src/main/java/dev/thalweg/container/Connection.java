@@ -98,6 +98,7 @@ final class Connection {
     void start(DocumentService document, @Nullable Outcome<Container> loaded) {
         service = document;
         loading = loaded;
+        readOnly |= document.isReadOnly();
     }
 
     ConnectionState state() {
@@ -115,9 +116,17 @@ final class Connection {
         return state == ConnectionState.CONNECTED && attempt != null && attempt.writes;
     }
 
-    /** Returns whether the service denied write access on the last connection. */
+    /** Returns whether the service denied write access on the last connection, or the token does before the first. */
     boolean readOnly() {
         return readOnly;
+    }
+
+    void setReadOnly(boolean denied) {
+        boolean before = container.readOnly();
+        readOnly = denied;
+        if (container.readOnly() != before) {
+            container.events.readOnlyChanged(denied);
+        }
     }
 
     /** Connects now, and again whenever the connection is lost. */
@@ -343,7 +352,7 @@ final class Connection {
             boolean first = !refreshToken;
             refreshToken = true;
             refusedTokens += failure.retryable() ? 0 : 1;
-            if (refusedTokens >= RetryPolicy.MAX_TOKENS) {
+            if (refusedTokens >= RetryPolicy.MAX_TOKENS || code == 403 && !failure.retryable()) {
                 close(failure);
             } else {
                 reconnect(failure, first ? 0 : -1);
@@ -438,7 +447,9 @@ final class Connection {
             change(ConnectionState.CATCHING_UP, "connected");
             if (attempt == this) {
                 writes = connected.mode() == ConnectionMode.WRITE;
-                readOnly = !connected.claims().allows(Scopes.WRITE) || !writes && !idle;
+                setReadOnly(!connected.claims().allows(Scopes.WRITE) || !writes && !idle);
+            }
+            if (attempt == this) {
                 initialize(connected);
             }
         }

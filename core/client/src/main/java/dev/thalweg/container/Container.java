@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,8 @@ public final class Container {
     final Signals signals;
     /** Why this container has replaced another one, or null if it has not. */
     Replacement.@Nullable Cause cause;
+    /** The initial objects that the program uses. */
+    ContainerSchema schema;
     private final Map<String, Channel> objects = new LinkedHashMap<>();
     private SummaryNode.@Nullable Tree attaching;
     private boolean creating;
@@ -59,6 +62,7 @@ public final class Container {
 
     Container(ContainerServices services, ContainerSchema schema) {
         this.services = services;
+        this.schema = schema;
         types = services.types().and(schema.objects().values());
         connection = new Connection(this);
         inbound = new Inbound(this);
@@ -86,7 +90,8 @@ public final class Container {
      * Loads a document from its latest summary and the messages sequenced since. The container then connects
      * automatically.
      *
-     * @param schema  the initial objects that the program uses; each must exist in the document with this type
+     * @param schema  the initial objects that the program uses; each must exist in the document with this type,
+     *                unless the schema {@linkplain ContainerSchema#addMissing adds} it
      * @param outcome receives the container; fails with code 404 if there is no such document, and with code 422 if it
      *                cannot be read or lacks an initial object
      */
@@ -366,9 +371,17 @@ public final class Container {
         return connection.state() == ConnectionState.CLOSED;
     }
 
-    /** Returns whether edits are rejected because the client is read-only or its token does not permit writing. */
+    /**
+     * Returns whether edits are rejected because the client is read-only or its token does not permit writing. Edits
+     * that were pending when this became true stay pending, and are sent if the client may write again.
+     */
     public boolean readOnly() {
         return services.client().mode() == ConnectionMode.READ || connection.readOnly();
+    }
+
+    /** Adds a listener that receives the new value whenever {@link #readOnly} changes. */
+    public Subscription onReadOnlyChanged(Listener<? super Boolean> listener) {
+        return events.readOnly.add(listener);
     }
 
     /** Returns the connected clients. */
@@ -510,7 +523,12 @@ public final class Container {
     }
 
     void initialObject(String key, Channel channel) {
-        objects.put(key, channel);
+        objects.putIfAbsent(key, channel);
+    }
+
+    /** Returns the keys of the initial objects, also of those with unknown types. */
+    Set<String> initialKeys() {
+        return objects.keySet();
     }
 
     /** Returns whether edits are accepted. */

@@ -4,17 +4,32 @@ import dev.thalweg.dds.ChannelType;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The initial objects of a document: the channels that exist from its creation, with constant keys. */
+/** The initial objects of a document: the channels that programs find by constant keys. */
 public final class ContainerSchema {
     private final Map<String, ChannelType<?>> objects;
+    private final boolean addsMissing;
 
-    private ContainerSchema(Map<String, ChannelType<?>> objects) {
+    private ContainerSchema(Map<String, ChannelType<?>> objects, boolean addsMissing) {
         this.objects = objects;
+        this.addsMissing = addsMissing;
     }
 
     /** Returns a builder for a schema. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /**
+     * Returns a copy with which loading a document adds the objects that it lacks, as empty ones. Clients that do so
+     * concurrently receive the same objects. Loading then waits for the service; if an object is missing, it fails with
+     * code 422 in a read-only client, and with code 0 without a connection.
+     */
+    public ContainerSchema addMissing() {
+        return new ContainerSchema(objects, true);
+    }
+
+    boolean addsMissing() {
+        return addsMissing;
     }
 
     /** Returns the channel types by key, in the order in which they were added. */
@@ -42,7 +57,7 @@ public final class ContainerSchema {
 
         /** Returns the schema. */
         public ContainerSchema build() {
-            return new ContainerSchema(new LinkedHashMap<>(objects));
+            return new ContainerSchema(new LinkedHashMap<>(objects), false);
         }
     }
 }

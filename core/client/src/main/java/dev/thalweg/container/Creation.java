@@ -70,7 +70,8 @@ final class Creation {
         return new Handle("/" + id);
     }
 
-    private static String envelope(String type, JsonObject contents) {
+    /** Returns an operation of the runtime as JSON. */
+    static String envelope(String type, JsonObject contents) {
         return JsonObject.builder().put("type", type).put("contents", contents).build().toJson();
     }
 }

@@ -76,9 +76,14 @@ final class DataStores implements PendingOp.Owner {
         if (store == null) {
             throw new ProtocolException("alias " + alias + " for data store " + storeId + ", which does not exist");
         }
-        if (!aliases.containsKey(alias)) {
-            aliases.put(alias, storeId);
+        assign(alias, store, sequenceNumber);
+    }
+
+    private void assign(String alias, @Nullable DataStore store, int sequenceNumber) {
+        if (store != null && !aliases.containsKey(alias)) {
+            aliases.put(alias, store.id());
             store.makeRoot(sequenceNumber);
+            InitialObjects.aliased(container, alias, store);
         }
     }
 
@@ -171,6 +176,7 @@ final class DataStores implements PendingOp.Owner {
         switch (operation) {
             case PendingOp.AttachStore attach -> attach.store().attachedAt(context.sequenceNumber());
             case PendingOp.Attach attach -> attach.channel().attachedAt(context.sequenceNumber());
+            case PendingOp.Alias alias -> assign(alias.alias(), stores.get(alias.storeId()), context.sequenceNumber());
             case PendingOp.Edit ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}
@@ -193,6 +199,7 @@ final class DataStores implements PendingOp.Owner {
                 attach.store().remove(attach.channel());
                 creationRolledBack(attach.channel());
             }
+            case PendingOp.Alias ignored -> {}
             case PendingOp.Edit ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}

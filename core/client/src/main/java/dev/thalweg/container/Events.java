@@ -6,6 +6,7 @@ import dev.thalweg.platform.Subscription;
 
 /** The listeners of a container. Exceptions of listeners are reported as events and do not affect the container. */
 final class Events {
+    final Listeners<Boolean> readOnly = new Listeners<>();
     private final Listeners<ContainerEvent> listeners = new Listeners<>();
 
     Subscription add(Listener<? super ContainerEvent> listener) {
@@ -15,6 +16,14 @@ final class Events {
     void tell(ContainerEvent event) {
         try {
             listeners.tell(event);
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    void readOnlyChanged(boolean value) {
+        try {
+            readOnly.tell(value);
         } catch (RuntimeException e) {
             failed(e);
         }

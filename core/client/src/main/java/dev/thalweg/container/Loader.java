@@ -151,7 +151,7 @@ final class Loader {
                     @Override
                     public void succeeded(Container opened) {
                         prepared.cancel();
-                        outcome.succeeded(opened);
+                        InitialObjects.complete(opened, true, outcome);
                     }
 
                     /* The messages no longer follow the summary that was read. */
@@ -176,7 +176,7 @@ final class Loader {
         }
     }
 
-    private void initialObjects(Container container) throws ProtocolException {
+    private static void initialObjects(Container container) throws ProtocolException {
         Channel root = container.stores.resolve("/" + DocumentFormat.ROOT_ALIAS + "/" + RootDirectory.CHANNEL_ID);
         if (root != null && root.unread() != null && root.attributes().type().equals(RootDirectory.TYPE)) {
             for (Map.Entry<String, String> entry : RootDirectory.read(root.unread()).entrySet()) {
@@ -186,13 +186,7 @@ final class Loader {
                 }
             }
         }
-        for (Map.Entry<String, ChannelType<?>> wanted : schema.objects().entrySet()) {
-            try {
-                container.object(wanted.getKey(), wanted.getValue());
-            } catch (IllegalArgumentException e) {
-                throw new ProtocolException(
-                        e.getMessage() + "; it has " + String.join(", ", container.initialObjects().keySet()));
-            }
-        }
+        container.stores.aliases()
+                .forEach((alias, id) -> InitialObjects.aliased(container, alias, container.stores.all().get(id)));
     }
 }

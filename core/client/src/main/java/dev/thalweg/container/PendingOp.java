@@ -39,6 +39,9 @@ sealed interface PendingOp {
     /** The creation of a data store. */
     record AttachStore(DataStores owner, DataStore store, String text) implements PendingOp {}
 
+    /** The assignment of an alias to a data store. It has no effect until it is sequenced. */
+    record Alias(DataStores owner, String alias, String storeId, String text) implements PendingOp {}
+
     /** The addition of a blob to the document. */
     record AttachBlob(AttachmentBlobs owner, String localId, String storageId) implements PendingOp {
         @Override

@@ -51,6 +51,11 @@ final class Replacing implements PendingOp.Owner {
                         restored |= previous.deltas.diverged();
                         recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
                         created.clear();
+                        if (!recreated) {
+                            // A backup that was restored may be older than an initial object.
+                            InitialObjects.addMissing(container, previous.schema);
+                        }
+                        container.schema = previous.schema;
                         events = container.subscribe(event -> advance());
                         advance();
                     }
@@ -159,6 +164,7 @@ final class Replacing implements PendingOp.Owner {
                     : "";
             case PendingOp.AttachStore attach ->
                     container.stores.all().containsKey(attach.store().id()) ? "" : create("/" + attach.store().id());
+            case PendingOp.Alias alias -> "";
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
             case PendingOp.Repeated repeated -> refusal(container, repeated.edit(), sent);
         };

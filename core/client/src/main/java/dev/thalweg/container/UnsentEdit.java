@@ -18,6 +18,7 @@ public record UnsentEdit(String path, JsonValue operation, String reason) {
             case PendingOp.Edit change -> new UnsentEdit(change.owner().path(), change.operation().toJson(), reason);
             case PendingOp.Attach attach -> new UnsentEdit(attach.channel().path(), JsonNull.NULL, reason);
             case PendingOp.AttachStore attach -> new UnsentEdit("/" + attach.store().id(), JsonNull.NULL, reason);
+            case PendingOp.Alias alias -> new UnsentEdit("/" + alias.storeId(), JsonNull.NULL, reason);
             case PendingOp.AttachBlob blob ->
                     new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
             case PendingOp.Repeated repeated -> of(repeated.edit(), reason);

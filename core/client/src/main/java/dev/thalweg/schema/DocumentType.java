@@ -50,6 +50,14 @@ public final class DocumentType<T> {
         return new DocumentType<>(schema, container -> container);
     }
 
+    /**
+     * Returns a copy with which opening a document adds the parts that it lacks, because an earlier release of the
+     * application has created it. See {@link ContainerSchema#addMissing}.
+     */
+    public DocumentType<T> addMissing() {
+        return new DocumentType<>(schema.addMissing(), view);
+    }
+
     /** Returns the initial objects of a new document. */
     public ContainerSchema schema() {
         return schema;

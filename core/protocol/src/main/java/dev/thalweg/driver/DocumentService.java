@@ -13,6 +13,11 @@ public interface DocumentService {
     /** Returns the id of the document. */
     String documentId();
 
+    /** Returns whether the latest request has shown that the client may not write. By default, false. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
     /**
      * Opens a connection to the document's op stream. To reconnect, open a new one.
      *

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends authenticated requests to a service. A request that is rejected with 401 is repeated once with a new token. Any
- * other error status becomes a {@link Failure} that states whether and when to retry.
+ * Sends authenticated requests to a service. A request that is rejected with 401 or 403 is repeated once with a new
+ * token. Any other error status becomes a {@link Failure} that states whether and when to retry.
  */
 final class RestClient {
     /** How a request contains the token. */
@@ -65,7 +65,7 @@ final class RestClient {
             String token, boolean first, Reader<T> reader, Outcome<T> outcome) {
         Http.Request request = new Http.Request(method, url, headers(authorization, token, body != null), body);
         http.send(request, Outcome.then(outcome, response -> {
-            if (response.status() != 401 || !first) {
+            if (response.status() != 401 && response.status() != 403 || !first) {
                 answered(method, url, response, reader, outcome);
                 return;
             }

@@ -126,8 +126,7 @@ final class SocketIoConnection implements DeltaConnection {
 
             @Override
             public void failed(Failure failure) {
-                // The service rejected nothing, so this is no statement about the document.
-                finish(new Failure(0, "there is no token: " + failure.message(), true, failure.retryAfterMillis()));
+                finish(RetryPolicy.withoutToken(failure));
             }
         };
         if (request.refreshToken()) {
@@ -229,10 +228,14 @@ final class SocketIoConnection implements DeltaConnection {
 
     /* If there is no new token, the service closes the connection, and the next connection requests a token again. */
     private void renew() {
+        boolean readOnly = tokens.isReadOnly();
         tokens.getInsteadOf(tokens.last(), new Outcome<>() {
             @Override
             public void succeeded(String token) {
-                if (!over) {
+                if (tokens.isReadOnly() != readOnly) {
+                    // A connection keeps the permissions with which it was opened.
+                    finish(Failure.temporary(0, "the permissions have changed"));
+                } else if (!over) {
                     connect(token);
                 }
             }
@@ -247,6 +250,7 @@ final class SocketIoConnection implements DeltaConnection {
             return;
         }
         connected = value;
+        tokens.accepted();
         connectTimeout.cancel();
         listener.connected(value);
         for (Runnable delivery : early) {
@@ -295,8 +299,14 @@ final class SocketIoConnection implements DeltaConnection {
         boolean retryable = code == 401
                 ? !request.refreshToken() || Tokens.expiry(token) <= platform.timers().now()
                 : !RetryPolicy.isPermanent(code);
+        double seconds = error.retryAfterSeconds();
+        if (code == 403 && request.refreshToken()) {
+            retryable = tokens.forbidden();
+            // Tokens from the second in which the user's earlier ones were revoked count as revoked, too.
+            seconds = Math.max(1, seconds);
+        }
         return new Failure(code, where() + " refused document " + documentId + ": " + error.message(), retryable,
-                error.retryAfterSeconds() * 1000);
+                seconds * 1000);
     }
 
     private void finish(Failure failure) {

@@ -51,6 +51,11 @@ final class SocketIoDocumentService implements DocumentService {
     }
 
     @Override
+    public boolean isReadOnly() {
+        return tokens.isReadOnly();
+    }
+
+    @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
         SocketIoConnection connection = new SocketIoConnection(platform, endpoint, options, documentId, request, tokens,
                 listener);

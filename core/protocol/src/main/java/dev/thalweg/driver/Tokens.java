@@ -2,6 +2,7 @@ package dev.thalweg.driver;
 
 import dev.thalweg.bytes.Base64;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -9,9 +10,11 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.protocol.Scopes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,8 @@ public final class Tokens {
     private double expires;
     /* The number of requests so far. Failures of earlier requests than the last are ignored. */
     private int requests;
+    /* New tokens in a row that the service has refused with 403. */
+    private int forbidden;
 
     /** Creates an empty cache. */
     public Tokens(TokenProvider provider, Timers timers, String tenant, String documentId) {
@@ -67,6 +72,23 @@ public final class Tokens {
         return token;
     }
 
+    /** Returns whether the last token is known to permit no edits. */
+    boolean isReadOnly() {
+        JsonObject claims = token == null ? null : claims(token);
+        return claims != null && claims.get("scopes") instanceof JsonArray scopes
+                && !scopes.values().contains(JsonValue.of(Scopes.WRITE));
+    }
+
+    /** Records that the service has refused a new token with 403, and returns whether another one is worth trying. */
+    boolean forbidden() {
+        return ++forbidden < RetryPolicy.MAX_TOKENS;
+    }
+
+    /** Records that the service has accepted a token. */
+    void accepted() {
+        forbidden = 0;
+    }
+
     private void request(boolean refresh, Outcome<String> outcome) {
         waiting.add(outcome);
         if (waiting.size() > 1) {
@@ -89,9 +111,19 @@ public final class Tokens {
             @Override
             public void failed(Failure failure) {
                 timeout.cancel();
-                fail(number, failure);
+                fail(number, ofProvider(failure));
             }
         });
+    }
+
+    /* Callers would take these codes for statements about the document, and for example create or forget it. */
+    private static Failure ofProvider(Failure failure) {
+        int code = switch (failure.code()) {
+            case 404 -> failure.retryable() ? 0 : 403;
+            case 409, 410, 413 -> 0;
+            default -> failure.code();
+        };
+        return new Failure(code, failure.message(), failure.retryable(), failure.retryAfterMillis());
     }
 
     private void fail(int number, Failure failure) {

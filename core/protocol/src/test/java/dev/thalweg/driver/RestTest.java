@@ -418,6 +418,11 @@ class RestTest {
         Result<List<SequencedMessage>> result = new Result<>();
         document.deltas(0, 3, result);
         machine.open().remove().answer(status, body, retryAfterSeconds);
+        if (status == 403) {
+            // The token may have been revoked, and a new one be valid.
+            assertThat(tokenRequests).last().extracting(TokenProvider.Request::refresh).isEqualTo(true);
+            machine.open().remove().answer(status, body, retryAfterSeconds);
+        }
         assertThat(result.failure).isNotNull();
         return result.failure;
     }

@@ -247,11 +247,21 @@ class SocketIoConnectionTest {
 
     @Test
     void failsWithoutAToken() {
-        tokens = (request, outcome) -> outcome.failed(Failure.permanent(403, "not logged in"));
+        tokens = (request, outcome) -> outcome.failed(Failure.temporary(403, "not logged in"));
         connect(ConnectionMode.WRITE, false);
         machine.pass(0);
         assertThat(only()).isEqualTo(Failure.temporary(0, "there is no token: not logged in"));
         assertThat(machine.lines).isEmpty();
+    }
+
+    @Test
+    void aProviderThatRefusesTheUserEndsTheConnectionPermanently() {
+        for (int status : new int[] {401, 403, 404}) {
+            tokens = (request, outcome) -> outcome.failed(Failure.permanent(status, "not a member"));
+            connect(ConnectionMode.WRITE, false);
+            machine.pass(0);
+        }
+        assertThat(ends).hasSize(3).containsOnly(Failure.permanent(403, "no access: not a member"));
     }
 
     private void open(DocumentService document, boolean refresh) {

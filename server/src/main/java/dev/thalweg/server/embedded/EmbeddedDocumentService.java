@@ -42,6 +42,11 @@ final class EmbeddedDocumentService implements DocumentService {
     }
 
     @Override
+    public boolean isReadOnly() {
+        return !Scopes.contain(grant.access().scopes(), Scopes.WRITE);
+    }
+
+    @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
         EmbeddedConnection connection = new EmbeddedConnection(documents, grant, key, request, listener, timers);
         connection.open();
