@@ -2,6 +2,7 @@ package dev.thalweg.server;
 
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.sync.SyncLimits;
+import dev.thalweg.sync.internal.SyncRequests;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,9 +146,9 @@ public enum Limit {
      */
     MAX_IDLE_MEMORY(Unit.BYTES, Runtime.getRuntime().maxMemory() / 4),
     /** Presence of all clients of a document: 4 Mi characters, which every client that joins receives. */
-    MAX_PRESENCE(Unit.CHARACTERS, 4 * 1024 * 1024),
+    MAX_PRESENCE(Unit.CHARACTERS, SyncRequests.MAX_PRESENCE),
     /** Presence of one client of a document: 1 Mi characters, so that one client cannot take the space of all. */
-    MAX_CLIENT_PRESENCE(Unit.CHARACTERS, 1024 * 1024);
+    MAX_CLIENT_PRESENCE(Unit.CHARACTERS, SyncRequests.MAX_CLIENT_PRESENCE);
 
     /** The unit of a limit's value. */
     public enum Unit {

@@ -1,6 +1,7 @@
 package dev.thalweg.server.auth;
 
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.TokenProblem;
 
 /** The result of checking a token. */
 public sealed interface Access {
@@ -18,16 +19,12 @@ public sealed interface Access {
      * @param message for people; it does not contain the token
      */
     record Denied(int code, String message) implements Access {
-        static final String INVALID = "Invalid token";
-        static final String UNKNOWN_TENANT = "Unknown tenant";
-        static final String MISMATCH = "DocumentId and/or TenantId in token claims do not match requested resource";
-
         /**
          * Returns whether another token of the same issuer may be accepted. That is not the case when the key is wrong
          * or the tenant unknown.
          */
         public boolean canRetry() {
-            return !message.startsWith(INVALID) && !message.equals(UNKNOWN_TENANT);
+            return TokenProblem.canRetry(message);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.thalweg.server.auth;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.protocol.internal.TokenRules;
 import dev.thalweg.server.auth.internal.Authority;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ public final class Tenants {
     /** See {@link #DEVELOPMENT_TENANT}. */
     public static final String DEVELOPMENT_KEY = "12345";
     /** The maximum number of keys of one tenant. */
-    public static final int MAX_KEYS = 2;
+    public static final int MAX_KEYS = TokenRules.MAX_KEYS;
 
     /*
      * The block size of SHA-256 in bytes. HMAC pads a shorter key with zeros, so the padded key yields the same
@@ -51,13 +52,7 @@ public final class Tenants {
     public static Tenants withKeys(Map<String, List<String>> keys) {
         Map<String, List<byte[]>> filled = new HashMap<>();
         keys.forEach((tenant, own) -> {
-            if (tenant.isEmpty() || own.isEmpty() || own.contains("")) {
-                throw new IllegalArgumentException("a tenant needs an id and a key, was '" + tenant + "'");
-            }
-            if (own.size() > MAX_KEYS) {
-                throw new IllegalArgumentException("a tenant can have " + MAX_KEYS + " keys, '" + tenant + "' has "
-                        + own.size());
-            }
+            TokenRules.requireKeys(tenant, own);
             filled.put(tenant, own.stream().map(Tenants::filled).toList());
         });
         return new Tenants(Map.copyOf(filled), null, null);

@@ -4,13 +4,8 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.crypto.MACVerifier;
-import dev.thalweg.json.JsonCasts;
-import dev.thalweg.json.JsonLimits;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.TokenRules;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.auth.internal.OpenConnections;
@@ -27,13 +22,10 @@ import org.jspecify.annotations.Nullable;
  * also checks signature and expiry.
  */
 public final class TokenCheck {
-    private static final JsonLimits CLAIMS = new JsonLimits(16, 16 * 1024);
-    /* The clock of the machine that issues tokens may be that many seconds ahead. */
-    private static final double CLOCK_SKEW_SECONDS = 60;
-
     private static final int CREATION_SECONDS = 300;
 
     private final Tenants tenants;
+    private final TokenRules rules;
     private final Revocations revocations;
     private final LongSupplier clock;
     private final Consumer<TokenError> refused;
@@ -52,6 +44,7 @@ public final class TokenCheck {
         this.tenants = tenants;
         this.clock = clock;
         this.refused = refused;
+        rules = new TokenRules(Jws::parse, tenants::keys);
         Authority authority = tenants.authority();
         revocations = authority == null ? new Revocations(clock) : authority.revocations();
     }
@@ -126,73 +119,63 @@ public final class TokenCheck {
     }
 
     private Checked check(@Nullable String token, @Nullable String tenantId, @Nullable String documentId) {
-        if (token == null || token.isEmpty()) {
-            return new Checked(new TokenError.Missing());
-        }
-        if (token.length() > CLAIMS.maxLength()) {
-            return new Checked(new TokenError.Malformed(token.length() + " characters, the limit is "
-                    + CLAIMS.maxLength()));
-        }
-        JWSObject jws;
-        JsonObject payload;
-        try {
-            jws = JWSObject.parse(token);
-            payload = JsonCasts.object(JsonValue.parse(jws.getPayload().toString(), CLAIMS), "claims");
-        } catch (ParseException | ProtocolException | IllegalArgumentException e) {
-            return new Checked(new TokenError.Malformed(""));
-        }
-        TokenClaims claims;
-        double notBefore;
-        try {
-            claims = TokenClaims.read(payload);
-            notBefore = payload.has("nbf") ? payload.number("nbf") : 0;
-        } catch (ProtocolException e) {
-            return new Checked(payload.has("exp") ? new TokenError.InvalidClaim(String.valueOf(e.getMessage()))
-                    : new TokenError.MissingExpiry());
-        }
-        List<byte[]> keys = tenants.keys(claims.tenantId());
-        if (keys.isEmpty()) {
-            return new Checked(new TokenError.UnknownTenant(claims.tenantId()));
-        }
-        byte[] key = !JWSAlgorithm.HS256.equals(jws.getHeader().getAlgorithm()) ? null
-                : keys.stream().filter(each -> signed(jws, each)).findFirst().orElse(null);
-        if (key == null) {
-            return new Checked(new TokenError.BadSignature(claims.tenantId()));
-        }
-        Credential credential = Credential.ofToken(claims, payload, key);
+        return switch (rules.verify(token)) {
+            case TokenRules.Rejected rejected -> new Checked(error(rejected, tenantId, documentId));
+            case TokenRules.Verified verified -> checkClaims(verified, tenantId, documentId);
+        };
+    }
+
+    private Checked checkClaims(TokenRules.Verified token, @Nullable String tenantId, @Nullable String documentId) {
+        TokenClaims claims = token.claims();
+        Credential credential = Credential.ofToken(claims, token.payload(), token.key());
         double now = clock.getAsLong() / 1000.0;
         Access.Denied revoked = claims.expires() <= now ? null : revocations.denied(credential);
+        TokenRules.Rejected rejected = token.rejection(tenantId, documentId, now);
         TokenError error = revoked != null ? new TokenError.Expired(Math.floor(now))
-                : error(claims, now, notBefore, tenantId, documentId);
+                : rejected == null ? null : error(rejected, tenantId, documentId);
         return new Checked(error == null ? new TokenValidation.Valid(claims) : new TokenValidation.Invalid(error),
                 credential, revoked);
     }
 
-    private static @Nullable TokenError error(TokenClaims claims, double now, double notBefore,
-            @Nullable String tenantId, @Nullable String documentId) {
-        if (claims.expires() <= now) {
-            return new TokenError.Expired(claims.expires());
-        }
-        if (notBefore > now + CLOCK_SKEW_SECONDS) {
-            return new TokenError.NotYetValid(notBefore);
-        }
-        if (tenantId != null && !claims.tenantId().equals(tenantId)) {
-            return new TokenError.WrongTenant(claims.tenantId(), tenantId);
-        }
-        if (!claims.allows(Scopes.READ)) {
-            return new TokenError.MissingScope(Scopes.READ, claims.scopes());
-        }
-        if (documentId != null && !claims.documentId().equals(documentId)) {
-            return new TokenError.WrongDocument(claims.documentId(), documentId);
-        }
-        return null;
+    private static TokenError error(TokenRules.Rejected rejected, @Nullable String tenantId,
+            @Nullable String documentId) {
+        String detail = rejected.detail();
+        return switch (rejected.problem()) {
+            case MISSING -> new TokenError.Missing();
+            case MALFORMED -> new TokenError.Malformed(detail);
+            case INVALID_CLAIM -> new TokenError.InvalidClaim(detail);
+            case MISSING_EXPIRY -> new TokenError.MissingExpiry();
+            case UNKNOWN_TENANT -> new TokenError.UnknownTenant(detail);
+            case BAD_SIGNATURE -> new TokenError.BadSignature(detail);
+            case EXPIRED -> new TokenError.Expired(rejected.seconds());
+            case NOT_YET_VALID -> new TokenError.NotYetValid(rejected.seconds());
+            case WRONG_TENANT -> new TokenError.WrongTenant(detail, String.valueOf(tenantId));
+            case WRONG_DOCUMENT -> new TokenError.WrongDocument(detail, String.valueOf(documentId));
+            case NO_SCOPES, MISSING_SCOPE -> new TokenError.MissingScope(detail, rejected.scopes());
+        };
     }
 
-    private static boolean signed(JWSObject jws, byte[] key) {
-        try {
-            return jws.verify(new MACVerifier(key));
-        } catch (JOSEException e) {
-            return false;
+    private record Jws(JWSObject jws) implements TokenRules.Signed {
+        static @Nullable Jws parse(String token) {
+            try {
+                return new Jws(JWSObject.parse(token));
+            } catch (ParseException | IllegalArgumentException e) {
+                return null;
+            }
+        }
+
+        @Override
+        public String payload() {
+            return jws.getPayload().toString();
+        }
+
+        @Override
+        public boolean isSignedWith(byte[] key) {
+            try {
+                return JWSAlgorithm.HS256.equals(jws.getHeader().getAlgorithm()) && jws.verify(new MACVerifier(key));
+            } catch (JOSEException e) {
+                return false;
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.server.auth;
 
+import dev.thalweg.protocol.internal.TokenProblem;
 import java.util.List;
 
 /** Why a token was rejected. Times are in seconds since 1970. */
@@ -57,20 +58,22 @@ public sealed interface TokenError {
     /** Returns the response to the client. Where possible, it is the one of Fluid's development service. */
     default Access.Denied denied() {
         return switch (this) {
-            case Missing() -> new Access.Denied(403, "Must provide an authorization token");
-            case Malformed(String reason) -> new Access.Denied(401,
-                    reason.isEmpty() ? Access.Denied.INVALID : Access.Denied.INVALID + ": " + reason);
-            case InvalidClaim(String reason) -> new Access.Denied(401, Access.Denied.INVALID);
-            case MissingExpiry() -> new Access.Denied(401, Access.Denied.INVALID);
-            case UnknownTenant(String tenantId) -> new Access.Denied(401, Access.Denied.UNKNOWN_TENANT);
-            case BadSignature(String tenantId) -> new Access.Denied(401, Access.Denied.INVALID + " signature");
-            case Expired(double expires) -> new Access.Denied(401, "Token has expired");
-            case NotYetValid(double notBefore) -> new Access.Denied(401, "Token is not valid yet");
-            case WrongTenant(String tenantId, String requested) -> new Access.Denied(403, Access.Denied.MISMATCH);
-            case WrongDocument(String documentId, String requested) -> new Access.Denied(403, Access.Denied.MISMATCH);
-            case MissingScope(String required, List<String> scopes) -> new Access.Denied(403, scopes.isEmpty()
-                    ? "Missing scopes in token claims"
-                    : "Token missing required scope: " + required);
+            case Missing() -> denied(TokenProblem.MISSING, "");
+            case Malformed(String reason) -> denied(TokenProblem.MALFORMED, reason);
+            case InvalidClaim(String reason) -> denied(TokenProblem.INVALID_CLAIM, reason);
+            case MissingExpiry() -> denied(TokenProblem.MISSING_EXPIRY, "");
+            case UnknownTenant(String tenantId) -> denied(TokenProblem.UNKNOWN_TENANT, tenantId);
+            case BadSignature(String tenantId) -> denied(TokenProblem.BAD_SIGNATURE, tenantId);
+            case Expired(double expires) -> denied(TokenProblem.EXPIRED, "");
+            case NotYetValid(double notBefore) -> denied(TokenProblem.NOT_YET_VALID, "");
+            case WrongTenant(String tenantId, String requested) -> denied(TokenProblem.WRONG_TENANT, tenantId);
+            case WrongDocument(String documentId, String requested) -> denied(TokenProblem.WRONG_DOCUMENT, documentId);
+            case MissingScope(String required, List<String> scopes) -> denied(
+                    scopes.isEmpty() ? TokenProblem.NO_SCOPES : TokenProblem.MISSING_SCOPE, required);
         };
+    }
+
+    private static Access.Denied denied(TokenProblem problem, String detail) {
+        return new Access.Denied(problem.status(), problem.message(detail));
     }
 }

@@ -1,30 +1,27 @@
 package dev.thalweg.server.sync;
 
 import dev.thalweg.byzantine.EntryCheck;
-import dev.thalweg.ephemeral.EphemeralLimits;
 import dev.thalweg.ephemeral.EphemeralState;
 import dev.thalweg.eventgraph.DocumentKind;
-import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
-import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.HubSettings;
 import dev.thalweg.sync.SyncHub;
-import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.SyncLimits;
+import dev.thalweg.sync.internal.ServiceId;
+import dev.thalweg.sync.internal.SyncRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -44,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * state and can be unloaded immediately.
  */
 public final class SyncService implements SyncHost {
-    private static final double LIFETIME = 24 * 3600 * 1000.0;
-    private static final double MAX_AHEAD = 60_000;
     /* Unloaded documents whose names and latest departures are remembered. */
     private static final int MAX_NAMES = 1000;
     private static final EphemeralState NOBODY = new EphemeralState(Map.of(), Map.of());
@@ -95,22 +90,24 @@ public final class SyncService implements SyncHost {
             ThreadFactory threads) {
         this.limits = limits.sync();
         settings = HubSettings.DEFAULT.withLimits(this.limits).withEntryCheck(entries)
-                .withPresence(EphemeralLimits.DEFAULT.withLifetime(LIFETIME).withMaxAhead(MAX_AHEAD))
+                .withPresence(SyncRequests.PRESENCE)
                 .withPresenceSize(limits.getInt(Limit.MAX_PRESENCE), limits.getInt(Limit.MAX_CLIENT_PRESENCE));
         memory = new MemoryUse(limits);
         maxIdleMillis = limits.get(Limit.DOCUMENT_IDLE_TIME);
         queues = new DocumentQueues(MAX_THREADS, MAX_TENANT_THREADS, threads);
-        journal = journals.apply(task -> {
-            synchronized (journalLock) {
-                task.run();
-            }
-        });
-        id = new ServiceId(journal, journalLock);
+        journal = journals.apply(this::withJournalLock);
+        id = new ServiceId(journal, this::withJournalLock, () -> UUID.randomUUID().toString());
         // Created now, so that even the first backup has it.
         id.get(Outcome.ignored());
         Thread cleaner = threads.newThread(this::unloadUnused);
         cleaner.setName("thalweg-sync-unload");
         cleaner.start();
+    }
+
+    private void withJournalLock(Runnable task) {
+        synchronized (journalLock) {
+            task.run();
+        }
     }
 
     /**
@@ -120,7 +117,7 @@ public final class SyncService implements SyncHost {
      * @throws IllegalArgumentException if no journal can store a stream of that name
      */
     public static String stream(DocumentKey key) {
-        return JournalLimits.name(key.tenantId() + "/" + key.documentId());
+        return SyncRequests.stream(key.tenantId(), key.documentId());
     }
 
     /** Returns the limits of one exchange. */
@@ -320,32 +317,27 @@ public final class SyncService implements SyncHost {
     @Override
     public void request(DocumentKey key, String name, JsonObject body, Executor workers,
             Outcome<JsonObject> outcome) {
-        try {
-            switch (name) {
-                case "state" -> ask(key, SyncHub::state, encoded(workers, SyncJson::state, outcome));
-                case "pull" -> id.get(Outcome.then(outcome, service -> this.<JsonObject>ask(key,
-                        (hub, reply) -> hub.pull(body, reply),
-                        encoded(workers, reply -> reply.with("service", JsonValue.of(service)), outcome))));
-                case "delete" -> this.<Boolean>ask(key, SyncHub::delete,
-                        encoded(workers, deleted -> JsonObject.of("deleted", JsonValue.of(deleted)), outcome));
-                case "push" -> {
-                    DocumentKind kind = SyncJson.readKind(body);
-                    String peer = SyncJson.readPeer(body);
-                    List<EventRun> events = SyncJson.readEvents(kind, body);
-                    // Slow clients get time to read the earlier pushes.
-                    whenRead(key, () -> ask(key, (hub, reply) -> hub.push(kind, peer, events, reply),
-                            encoded(workers, SyncJson::pushReply, outcome)));
-                }
-                default -> throw new IllegalArgumentException("unknown request: " + name);
+        SyncRequests.answer(name, body, new SyncRequests.Target() {
+            @Override
+            public <T> void ask(BiConsumer<SyncHub, Outcome<T>> question, Outcome<T> answer) {
+                SyncService.this.ask(key, question, answer);
             }
-        } catch (ProtocolException e) {
-            outcome.failed(Failure.permanent(400, String.valueOf(e.getMessage())));
-        }
-    }
 
-    private static <T> Outcome<T> encoded(Executor workers, Function<T, JsonObject> encoder,
-            Outcome<JsonObject> outcome) {
-        return Outcome.then(outcome, value -> workers.execute(() -> outcome.succeeded(encoder.apply(value))));
+            @Override
+            public void serviceId(Outcome<String> answer) {
+                id.get(answer);
+            }
+
+            @Override
+            public void push(Runnable task) {
+                whenRead(key, task);
+            }
+
+            @Override
+            public void encode(Runnable task) {
+                workers.execute(task);
+            }
+        }, outcome);
     }
 
     @Override

@@ -1,21 +1,19 @@
 package dev.thalweg.server.http.internal.rest;
 
-import dev.thalweg.bytes.Utf8;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.TokenProblem;
+import dev.thalweg.protocol.internal.TokenRules;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.TokenCheck;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.auth.TokenValidation;
 import dev.thalweg.server.http.internal.route.Match;
-import java.util.Base64;
-import java.util.Locale;
+import dev.thalweg.sync.internal.SyncRequests;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds and checks the token of a request. Fluid's drivers send it as {@code Basic <token>} to the orderer and as
- * {@code Basic base64(tenant:token)} to the storage; {@code Bearer <token>} is accepted, too.
- */
+/** Finds and checks the token of a request. */
 public final class RestAccess {
     private final TokenCheck tokens;
 
@@ -33,22 +31,23 @@ public final class RestAccess {
                 TokenClaims claims = forTenant(request, match.parameter("tenant"));
                 yield claims.allows(Scopes.SUMMARY_WRITE) ? claims : writing(claims);
             }
-            case LOCAL_FIRST_READER -> named(forAny(request));
-            case LOCAL_FIRST_WRITER -> writing(named(forAny(request)));
+            case LOCAL_FIRST_READER -> localFirst(forAny(request), false);
+            case LOCAL_FIRST_WRITER -> localFirst(forAny(request), true);
             default -> throw new IllegalStateException("no token has the permission " + match.permission());
         };
     }
 
     private static TokenClaims writing(TokenClaims claims) throws Refusal {
         if (!claims.allows(Scopes.WRITE)) {
-            throw new Refusal(403, "Token missing required scope: " + Scopes.WRITE);
+            throw new Refusal(403, TokenProblem.MISSING_SCOPE.message(Scopes.WRITE));
         }
         return claims;
     }
 
-    private static TokenClaims named(TokenClaims claims) throws Refusal {
-        if (claims.documentId().isEmpty()) {
-            throw new Refusal(403, "Token names no document");
+    private static TokenClaims localFirst(TokenClaims claims, boolean writes) throws Refusal {
+        Failure refusal = SyncRequests.refusal(claims, writes);
+        if (refusal != null) {
+            throw new Refusal(refusal.code(), refusal.message());
         }
         return claims;
     }
@@ -95,7 +94,7 @@ public final class RestAccess {
     private static String requiredToken(RestRequest request) throws Refusal {
         String token = token(request);
         if (token == null || token.isEmpty()) {
-            throw new Refusal(401, "Must provide an authorization token");
+            throw new Refusal(401, TokenProblem.MISSING.message());
         }
         return token;
     }
@@ -108,27 +107,6 @@ public final class RestAccess {
     }
 
     private static @Nullable String token(RestRequest request) {
-        String header = request.header("authorization");
-        int space = header == null ? -1 : header.indexOf(' ');
-        if (header == null || space < 0) {
-            return null;
-        }
-        String credentials = header.substring(space + 1).strip();
-        return switch (header.substring(0, space).toLowerCase(Locale.ROOT)) {
-            case "bearer" -> credentials;
-            // A token contains dots, which base64 does not.
-            case "basic" -> credentials.indexOf('.') >= 0 ? credentials : password(credentials);
-            default -> null;
-        };
-    }
-
-    private static String password(String base64) {
-        try {
-            // The id of a tenant may contain a colon, a token does not.
-            String pair = Utf8.decode(Base64.getDecoder().decode(base64));
-            return pair.substring(pair.lastIndexOf(':') + 1);
-        } catch (IllegalArgumentException e) {
-            return base64;
-        }
+        return TokenRules.tokenOf(request.header("authorization"));
     }
 }

@@ -13,7 +13,8 @@ import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
-import dev.thalweg.server.sync.SyncService;
+import dev.thalweg.sync.internal.SyncRequests;
+import dev.thalweg.sync.internal.SyncRoute;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -23,18 +24,9 @@ import java.util.concurrent.Executor;
  */
 public final class SyncRoutes {
     /** A request whose token has the permission of its route. */
-    private record Call(RestRequest request, DocumentKey key, Exchange exchange, Executor workers) {}
+    private record Call(DocumentKey key, Exchange exchange, Executor workers) {}
 
-    private interface Handler {
-        void answer(SyncRoutes routes, Call call) throws ProtocolException;
-    }
-
-    private static final RouteTable<Handler> TABLE = new RouteTable<Handler>(LOCAL_FIRST_READER, LOCAL_FIRST_WRITER)
-            .add("GET", "/api/state", LOCAL_FIRST_READER, (routes, call) -> routes.ask(call, "state", JsonObject.EMPTY))
-            .add("POST", "/api/pull", LOCAL_FIRST_READER,
-                    (routes, call) -> routes.ask(call, "pull", call.request.json()))
-            .add("POST", "/api/push", LOCAL_FIRST_WRITER,
-                    (routes, call) -> routes.ask(call, "push", call.request.json()));
+    private static final RouteTable<SyncRoute> TABLE = table();
     private static final int RETRY_MILLIS = 5000;
 
     private final SyncHost host;
@@ -46,6 +38,15 @@ public final class SyncRoutes {
         this.host = host;
         this.access = access;
         this.answerMillis = answerMillis;
+    }
+
+    private static RouteTable<SyncRoute> table() {
+        RouteTable<SyncRoute> table = new RouteTable<>(LOCAL_FIRST_READER, LOCAL_FIRST_WRITER);
+        for (SyncRoute route : SyncRoute.values()) {
+            table = table.add(route.method(), route.path(), route.writes() ? LOCAL_FIRST_WRITER : LOCAL_FIRST_READER,
+                    route);
+        }
+        return table;
     }
 
     /** Returns the routes. */
@@ -65,28 +66,21 @@ public final class SyncRoutes {
      * @return whether there is such a route
      */
     public boolean answer(RestRequest request, Exchange exchange, Executor workers) {
-        Match<Handler> match = TABLE.find(request.method(), request.path());
+        Match<SyncRoute> match = TABLE.find(request.method(), request.path());
         if (match == null) {
             return false;
         }
         try {
-            match.handler().answer(this, new Call(request, key(access.check(request, match)), exchange, workers));
+            TokenClaims claims = access.check(request, match);
+            SyncRoute route = match.handler();
+            ask(new Call(new DocumentKey(claims.tenantId(), claims.documentId()), exchange, workers), route.request(),
+                    route.hasBody() ? request.json() : JsonObject.EMPTY);
         } catch (Refusal e) {
             exchange.respond(error(Failure.permanent(e.status(), String.valueOf(e.getMessage()))));
         } catch (ProtocolException e) {
             exchange.respond(error(Failure.permanent(400, String.valueOf(e.getMessage()))));
         }
         return true;
-    }
-
-    private static DocumentKey key(TokenClaims claims) throws Refusal {
-        DocumentKey key = new DocumentKey(claims.tenantId(), claims.documentId());
-        try {
-            SyncService.stream(key);
-        } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "The document cannot be stored: " + e.getMessage());
-        }
-        return key;
     }
 
     private void ask(Call call, String name, JsonObject body) {
@@ -106,11 +100,8 @@ public final class SyncRoutes {
         });
     }
 
-    /* Returns an error in the service's format, with the members that mizchi/converge uses. */
     private static RestResponse error(Failure failure) {
-        return new RestResponse(failure.code(),
-                RestResponse.body(failure.code(), failure.message()).put("error", failure.message()).build().toJson(),
-                null,
+        return new RestResponse(failure.code(), SyncRequests.error(failure).toJson(), null,
                 (int) Math.ceil(failure.retryAfterMillis() / 1000));
     }
 }

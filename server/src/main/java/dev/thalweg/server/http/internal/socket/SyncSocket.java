@@ -14,12 +14,12 @@ import dev.thalweg.server.http.internal.quota.TokenBucket;
 import dev.thalweg.server.session.Frame;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
-import dev.thalweg.server.sync.SyncService;
 import dev.thalweg.server.sync.SyncSubscription;
 import dev.thalweg.sync.Heartbeat;
 import dev.thalweg.sync.HubMessages;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncSession;
+import dev.thalweg.sync.internal.SyncRequests;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +34,6 @@ public final class SyncSocket {
     private static final short BROKEN = 1007;
     private static final short TRY_AGAIN_LATER = 1013;
     private static final int INVALID = 400;
-    private static final int MAX_PEER = 200;
-    /* A token has at most 16 KiB. */
-    private static final int LONGEST_JOIN = 20 * 1024;
 
     private final SocketContext context;
     private final SyncHost host;
@@ -79,8 +76,9 @@ public final class SyncSocket {
             context.open().decrementAndGet();
             peer.loop().execute(this::end);
         });
-        if (name.isEmpty() || name.length() > MAX_PEER) {
-            peer.close(TOO_MUCH, "peer_id must have 1 to " + MAX_PEER + " characters");
+        String invalid = SyncRequests.peerRefusal(name);
+        if (invalid != null) {
+            peer.close(TOO_MUCH, invalid);
             return;
         }
         peer.after(limits.connectMillis(), () -> {
@@ -143,17 +141,12 @@ public final class SyncSocket {
     }
 
     private void join(TokenClaims claims, @Nullable String token, @Nullable DocumentKind kind, boolean renews) {
-        if (claims.documentId().isEmpty()) {
-            peer.close((short) SyncSession.READ_ONLY, "Token names no document");
+        Failure refusal = SyncRequests.refusal(claims, false);
+        if (refusal != null) {
+            peer.close(SyncRequests.closeCode(refusal), refusal.message());
             return;
         }
         DocumentKey key = new DocumentKey(claims.tenantId(), claims.documentId());
-        try {
-            SyncService.stream(key);
-        } catch (IllegalArgumentException e) {
-            peer.close(UNSUPPORTED, "The document cannot be stored: " + e.getMessage());
-            return;
-        }
         if (!context.enter(claims.tenantId())) {
             peer.close(TRY_AGAIN_LATER, context.full(claims.tenantId()));
             return;
@@ -192,23 +185,12 @@ public final class SyncSocket {
     }
 
     private boolean renew(TokenLifetime renewal, String text) {
-        if (text.length() > LONGEST_JOIN || !text.contains("\"join\"")) {
-            return false;
+        String token = SyncRequests.renewal(text);
+        // After an invalid token the client may send another one until the old one expires.
+        if (token != null && context.tokens().forAny(token) instanceof Access.Granted granted) {
+            renewal.renew(granted.claims(), token);
         }
-        try {
-            JsonValue message = JsonValue.parse(text);
-            if (!HubMessages.renews(message)) {
-                return false;
-            }
-            // After an invalid token the client may send another one until the old one expires.
-            String token = HubMessages.readJoin(message).token();
-            if (context.tokens().forAny(token) instanceof Access.Granted granted) {
-                renewal.renew(granted.claims(), token);
-            }
-            return true;
-        } catch (ProtocolException e) {
-            return false;
-        }
+        return token != null;
     }
 
     private void send(Frame frame) {

@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.socket;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.TokenExpiry;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.session.Loop;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * on the connection's loop.
  */
 public final class TokenLifetime {
-    /* A minute is sufficient to fetch a token. A token with a shorter lifetime is renewed in the second half of it. */
-    private static final double NOTICE_MILLIS = 60_000;
     private static final long LONGEST_TIMER = 3_600_000;
 
     private final Loop loop;
@@ -60,7 +59,7 @@ public final class TokenLifetime {
     }
 
     private double notice() {
-        return claims.expires() * 1000 - Math.min(NOTICE_MILLIS, left() / 2);
+        return TokenExpiry.notice(claims, (double) clock.getAsLong());
     }
 
     private double left() {
@@ -98,8 +97,7 @@ public final class TokenLifetime {
      * one: permissions are determined when a client connects.
      */
     public void renew(TokenClaims others, @Nullable String token) {
-        if (!others.tenantId().equals(claims.tenantId()) || !others.documentId().equals(claims.documentId())
-                || !others.scopes().containsAll(claims.scopes()) || others.expires() <= claims.expires()) {
+        if (!TokenExpiry.replaces(others, claims)) {
             return;
         }
         claims = others;

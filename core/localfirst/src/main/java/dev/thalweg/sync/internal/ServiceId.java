@@ -1,4 +1,4 @@
-package dev.thalweg.server.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.platform.Failure;
@@ -6,27 +6,32 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The id by which devices recognize a service under any address. It is a record in the journal, so all nodes of a
  * cluster and all copies of the data have the same one. Thread-safe.
  */
-final class ServiceId {
+public final class ServiceId {
     /* The streams of documents have a slash in their names. */
     private static final String STREAM = "service-id";
 
     private final Journal journal;
-    private final Object lock;
+    private final Consumer<Runnable> calls;
+    private final Supplier<String> random;
     private volatile @Nullable String id;
 
-    /** @param lock of the journal, held during each call and each outcome */
-    ServiceId(Journal journal, Object lock) {
+    /**
+     * @param calls runs a task that calls the journal, for example with its lock
+     * @param random returns a new UUID
+     */
+    public ServiceId(Journal journal, Consumer<Runnable> calls, Supplier<String> random) {
         this.journal = journal;
-        this.lock = lock;
+        this.calls = calls;
+        this.random = random;
     }
 
     /**
@@ -34,15 +39,13 @@ final class ServiceId {
      *
      * @param outcome receives the id on any thread, or an empty string if there is none and none can be stored
      */
-    void get(Outcome<String> outcome) {
+    public void get(Outcome<String> outcome) {
         String known = id;
         if (known != null) {
             outcome.succeeded(known);
             return;
         }
-        synchronized (lock) {
-            read(0, outcome);
-        }
+        calls.accept(() -> read(0, outcome));
     }
 
     private void read(int after, Outcome<String> outcome) {
@@ -52,7 +55,7 @@ final class ServiceId {
                 if (entries.isEmpty()) {
                     create(after, outcome);
                 } else if (entries.get(0) instanceof JournalEntry.Intact intact) {
-                    found(new String(intact.bytes(), StandardCharsets.UTF_8), outcome);
+                    found(Utf8.decode(intact.bytes()), outcome);
                 } else {
                     read(entries.get(0).version(), outcome);
                 }
@@ -66,7 +69,7 @@ final class ServiceId {
     }
 
     private void create(int version, Outcome<String> outcome) {
-        String created = UUID.randomUUID().toString();
+        String created = random.get();
         journal.append(STREAM, version, List.of(Utf8.encode(created)), new Outcome<>() {
             @Override
             public void succeeded(StreamExtent extent) {
