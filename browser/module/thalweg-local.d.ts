@@ -1,8 +1,8 @@
 /**
- * Local-first documents: texts and tables that replicas edit without a server and merge later.
+ * Local-first documents: texts, tables and lists that replicas edit without a server and merge later.
  *
  * Replicas exchange their events over any transport, in any order and with duplicates; replicas with the same events have
- * the same document. Nothing is sent automatically, unless {@link connect} synchronizes the document through a server.
+ * the same document. Nothing is sent automatically, unless the document has a {@link Session}.
  *
  * Every failure is an `Error` with a `code`:
  *
@@ -210,20 +210,20 @@ export interface SessionOptions {
     readonly webSocket?: new (url: string) => object;
 }
 
-/** Options of {@link openText}. */
+/** Options of {@link openText}, {@link openTables} and {@link openList}. */
 export interface TextOptions extends SessionOptions, WaitOptions {
-    /** The server, for example `http://localhost:7070`. Not needed if the text is named by its URL. */
+    /** The server, for example `http://localhost:7070`. Not needed if the document is named by its URL. */
     readonly url?: string | undefined;
     /**
-     * Where the text is stored, so that it can be edited without a connection: the name of a database in browsers, a folder in
-     * Node.js. By default, it is only in memory.
+     * Where the document is stored, so that it can be edited without a connection: the name of a database in browsers, a folder
+     * in Node.js. By default, it is only in memory.
      *
      * All tabs of a browser can use a database at the same time, but only one process can use a folder. A store keeps
-     * texts by tenant and name. It is not encrypted: use one for each user.
+     * documents by tenant and name. It is not encrypted: use one for each user.
      */
     readonly store?: string | undefined;
     /**
-     * Sends the stored text to this server even if it belongs to another one. Without this option, nothing is exchanged
+     * Sends the stored document to this server even if it belongs to another one. Without this option, nothing is exchanged
      * then, and the status of the failure is 412.
      */
     readonly adopt?: boolean | undefined;
@@ -256,8 +256,8 @@ export interface SessionEvents<Change> {
     readonly state: { readonly state: SessionState };
     /**
      * A request failed, or the store is full or damaged. The session continues if `retryable` is true. `status` is the HTTP
-     * status, or 0 without a response. After 410 (the text was deleted) and 409 (the server has other edits with the same
-     * ids), the text can still be read, and {@link openText} opens the one that the server has.
+     * status, or 0 without a response. After 410 (the document was deleted) and 409 (the server has another kind of document,
+     * or other edits with the same ids), the document can still be read. Opening it again gives the one that the server has.
      */
     readonly failed: { readonly message: string; readonly status: number; readonly retryable: boolean };
     /** A presence value was set, or removed if there is no `value`. */
@@ -271,7 +271,7 @@ export class Session<Change = Edit | TableChange> {
     /**
      * Resolves once the server has all current local edits and this replica has all those of the server. While the session
      * is offline, the promise stays pending. It rejects when the session is closed, and when the token does not allow the
-     * pending edits. If the text has a store, all edits are in it then, too, unless the store has failed.
+     * pending edits. If the document has a store, all edits are in it then, too, unless the store has failed.
      */
     synced(options?: WaitOptions): Promise<void>;
     /** Resolves once the store on this device has all current edits. Rejects if the store fails, or if there is none. */
@@ -279,8 +279,8 @@ export class Session<Change = Edit | TableChange> {
     /** Whether there are edits that the server has not acknowledged, including those from the store. */
     readonly dirty: boolean;
     /**
-     * The texts that the store keeps because they can never be sent as edits, oldest first: copies of this text that the
-     * server has rejected or deleted, and what edits inserted that depend on a damaged record.
+     * The texts that the store keeps because they can never be sent as edits, oldest first: copies of this document that the
+     * server has rejected or deleted, and what edits inserted that depend on a damaged record. Those of tables and lists are JSON.
      */
     readonly unsentTexts: readonly string[];
     /** Deletes the {@link unsentTexts} from the store. */
@@ -357,6 +357,119 @@ export class Session<Change = Edit | TableChange> {
  *     with `levee://`; or with an explicit `https://` or `http://`
  */
 export function openText(name: string, options: TextOptions): Promise<{ readonly text: TextDocument; readonly session: Session<Edit> }>;
+
+/** A step of a change of a list. Indexes refer to the list after the previous steps; `to` is the index after the move. */
+export type ListChange<Element = JsonValue> =
+    | { readonly type: "insert" | "set"; readonly index: number; readonly value: Element }
+    | { readonly type: "delete"; readonly index: number }
+    | { readonly type: "move"; readonly from: number; readonly to: number };
+
+/** The event of an {@link Editable} whose contents have changed. */
+export interface ChangedEvent<Change> {
+    readonly type: "changed";
+    /** The steps to apply to a copy of the contents, in order. */
+    readonly changes: readonly Change[];
+    /** Whether they were made through this object, by an edit or an undo. */
+    readonly local: boolean;
+}
+
+/**
+ * Change events and undo of {@link Tables} and a {@link List}.
+ *
+ * Edits without an `await` in between are one undo step. Edits of other replicas and of earlier openings are never undone.
+ * Edits throw an error with the code `state` if the token allows reading only, and with the code `argument` if a row or
+ * element has more than 1,000,000 characters as JSON.
+ */
+export abstract class Editable<Change> {
+    protected constructor();
+    readonly canUndo: boolean;
+    readonly canRedo: boolean;
+    /** Ends the current undo step now. */
+    stopCapturing(): void;
+    /** @returns whether anything was undone */
+    undo(): boolean;
+    /** @returns whether anything was redone */
+    redo(): boolean;
+    /**
+     * Registers a listener for local and remote changes.
+     *
+     * @returns a function that removes the listener
+     */
+    on(event: "changed", listener: (event: ChangedEvent<Change>) => void): () => void;
+    off(event: "changed", listener: (event: ChangedEvent<Change>) => void): void;
+}
+
+/** A row of a table: its values by column. */
+export type Row = { readonly [column: string]: JsonValue };
+
+/**
+ * The tables of a document.
+ *
+ * @typeParam Rows the type of a row by the name of its table. It is not checked at run time: other clients may write other rows
+ */
+export class Tables<Rows extends { [Name in keyof Rows]: object } = Record<string, Row>> extends Editable<TableChange> {
+    private constructor();
+    /** Returns a table, which is empty if nothing was written to it. */
+    table<Name extends keyof Rows & string>(name: Name): Table<Rows[Name]>;
+    /** Returns the names of all tables that were ever written to, sorted. */
+    names(): string[];
+}
+
+/** Rows by id. The latest value of each cell wins. Rows are copied when they are written and read. */
+export class Table<R = Row> {
+    private constructor();
+    get(id: string): R | undefined;
+    /** Returns the ids of all rows, sorted. */
+    ids(): string[];
+    /** Returns all rows, sorted by id. */
+    entries(): [id: string, row: R][];
+    /** Inserts a row, or {@link update}s it if it exists. */
+    upsert(id: string, row: R): void;
+    /** Sets those of the given columns that differ, and keeps the others. The row must exist. To clear a cell, set it to null. */
+    update(id: string, columns: Partial<R>): void;
+    /** @returns whether the row existed */
+    delete(id: string): boolean;
+}
+
+/**
+ * JSON values in an order. They are copied when they are written and read. An index outside the list is an error.
+ *
+ * @typeParam Element is not checked at run time: other clients may write other values
+ */
+export class List<Element = JsonValue> extends Editable<ListChange<Element>> {
+    private constructor();
+    readonly length: number;
+    get(index: number): Element;
+    toArray(): Element[];
+    /** @param index {@link length} for the end */
+    insert(index: number, element: Element): void;
+    /** Replaces an element. */
+    set(index: number, element: Element): void;
+    /** @param to the index of the element after the move */
+    move(from: number, to: number): void;
+    /** @param count by default 1 */
+    delete(index: number, count?: number): void;
+}
+
+/**
+ * Like {@link openText}, for tables. Rejects with the status 409 if the server has another kind of document under the name.
+ *
+ * ```ts
+ * const { tables, session } = await openTables<{ scores: { name: string; points: number } }>("game", options);
+ * tables.table("scores").upsert("ada", { name: "Ada", points: 3 });
+ * await session.synced();
+ * ```
+ */
+export function openTables<Rows extends { [Name in keyof Rows]: object } = Record<string, Row>>(
+    name: string,
+    options: TextOptions,
+): Promise<{ readonly tables: Tables<Rows>; readonly session: Session<TableChange> }>;
+
+/** Like {@link openText}, for a list. Rejects with the status 409 if the server has another kind of document under the name. */
+export function openList<Element = JsonValue>(
+    name: string,
+    options: TextOptions,
+): Promise<{ readonly list: List<Element>; readonly session: Session<ListChange<Element>> }>;
 
 /**
  * Deletes all documents of a store, for example at logout, and closes their sessions in all tabs. Rejects with the status 409,

@@ -212,12 +212,15 @@ async function clearFolder(store, options) {
 /** Settles when the stores that are being cleared are. */
 let clearing;
 
-export { CollaborativeText, TextUndo } from "./local.js";
+export { CollaborativeText, Editable, List, Table, Tables, TextUndo } from "./local.js";
 export { InsecureTokenProvider, Session, TextDocument };
-export const openText = async (name, options) => {
+const opener = (kind) => async (name, options) => {
     await clearing;
-    return DocumentFunctions.openText(name, options, openFile);
+    return DocumentFunctions.open(kind, name, options, openFile);
 };
+export const openText = opener("text");
+export const openTables = opener("tables");
+export const openList = opener("list");
 export const clearStore = (store, options) => {
     const cleared = Promise.resolve(clearing).then(() => typeof indexedDB === "undefined" && typeof store === "string"
         ? clearFolder(store, options)

@@ -2,7 +2,7 @@
 import {
     Codec, InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient, type Container,
 } from "../../web/target/module/thalweg.js";
-import { openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
+import { openList, openTables, openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
 import * as full from "../../web/target/module/thalweg-full.js";
 
 const tokenProvider = new InsecureTokenProvider("12345", "Ada");
@@ -40,6 +40,23 @@ export async function use(signal: AbortSignal): Promise<string | undefined> {
         await openText("minutes", { url: "http://localhost:7070", tokenProvider, store: "notes" });
     await session.close();
     return latest?.time?.toISOString() ?? `${text.length} ${root.size}`;
+}
+
+export async function rows(): Promise<number | undefined> {
+    interface Score { name: string; points: number }
+    const { tables } = await openTables<{ scores: Score }>("game", { tokenProvider });
+    const scores = tables.table("scores");
+    scores.update("ada", { points: 1 });
+    // @ts-expect-error
+    scores.upsert("ada", { name: "Ada" });
+    // @ts-expect-error
+    tables.table("score");
+    (await openTables("any", { tokenProvider })).tables.table("any").upsert("1", { any: [1] });
+    const { list } = await openList<Score>("best", { tokenProvider });
+    list.on("changed", ({ changes: [change] }) => change?.type === "set" && change.value.points);
+    // @ts-expect-error
+    list.insert(0, "Ada");
+    return scores.get("ada")?.points;
 }
 
 export async function strings(client: full.ThalwegClient): Promise<string> {

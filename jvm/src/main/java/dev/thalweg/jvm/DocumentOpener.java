@@ -7,12 +7,12 @@ import dev.thalweg.container.NamedDocuments;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
-import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.StoredDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Opens documents by name for {@link ThalwegClient}, and closes them with it. */
@@ -129,54 +130,69 @@ final class DocumentOpener {
         return made.get(0);
     }
 
-    /** Opens a text that is kept in memory. */
-    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl) {
-        DocumentUrl url = locateText(nameOrUrl);
-        return ask(outcome -> text(url, null).start(outcome));
+    /**
+     * Opens a local-first document that is kept in memory.
+     *
+     * @param kind creates empty contents for the name of a replica
+     */
+    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl,
+            Function<String, LocalContents<T, C>> kind) {
+        DocumentUrl url = locateLocal(nameOrUrl);
+        return ask(outcome -> local(url, empty(kind), null).start(outcome));
     }
 
-    /** Opens a text that is stored in a folder. */
-    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, Path folder, boolean adopt) {
-        return openText(nameOrUrl, adopt, () -> folder(folder.toAbsolutePath().normalize()));
+    /** Opens a local-first document that is stored in a folder. */
+    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
+            Path folder, boolean adopt) {
+        return openLocal(nameOrUrl, kind, adopt, () -> folder(folder.toAbsolutePath().normalize()));
     }
 
-    /** Opens a text that is stored in a journal. */
-    CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, BlockingJournal journal, boolean adopt) {
-        return openText(nameOrUrl, adopt, () -> journal(journal));
+    /** Opens a local-first document that is stored in a journal. */
+    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
+            BlockingJournal journal, boolean adopt) {
+        return openLocal(nameOrUrl, kind, adopt, () -> journal(journal));
     }
 
     private interface Storage {
         TextFolder open() throws IOException;
     }
 
-    private DocumentUrl locateText(String nameOrUrl) {
+    private DocumentUrl locateLocal(String nameOrUrl) {
         if (settings.service() != null) {
-            throw new IllegalStateException("this client opens no texts, because its service has no URL");
+            throw new IllegalStateException("this client opens no texts, tables or lists, because its service has no URL");
         }
         return settings.locate(nameOrUrl);
     }
 
-    private CompletableFuture<SharedDocument<RichText>> openText(String nameOrUrl, boolean adopt, Storage storage) {
-        DocumentUrl url = locateText(nameOrUrl);
+    private <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl,
+            Function<String, LocalContents<T, C>> kind, boolean adopt, Storage storage) {
+        DocumentUrl url = locateLocal(nameOrUrl);
         return ask(outcome -> afterClearing(() -> {
-            TextFolder texts;
+            TextFolder folder;
             try {
-                texts = storage.open();
+                folder = storage.open();
             } catch (IOException e) {
-                outcome.failed(Failure.permanent(0, "the text " + url.documentId() + " cannot be opened: "
+                outcome.failed(Failure.permanent(0, "the document " + url.documentId() + " cannot be opened: "
                         + e.getMessage()));
                 return;
             }
-            StoredText.open(texts.store(), url, adopt, platform.platform().timers(), Outcome.then(outcome, stored -> {
-                SyncedText text = text(url, stored);
-                texts.reportDamage(text::reportStoreFailure);
-                text.start(outcome);
-            }));
+            LocalContents<T, C> contents = empty(kind);
+            StoredDocument.open(folder.store(), url, adopt, contents.replica(), platform.platform().timers(),
+                    Outcome.then(outcome, stored -> {
+                        SyncedDocument<T, C> document = local(url, contents, stored);
+                        folder.reportDamage(document::reportStoreFailure);
+                        document.start(outcome);
+                    }));
         }));
     }
 
-    private SyncedText text(DocumentUrl url, @Nullable StoredText stored) {
-        return kept(end -> new SyncedText(platform, url, settings.tokens(), stored, end));
+    private <K> K empty(Function<String, K> kind) {
+        return kind.apply(Replica.newName(platform.platform().ids()));
+    }
+
+    private <T, C> SyncedDocument<T, C> local(DocumentUrl url, LocalContents<T, C> contents,
+            @Nullable StoredDocument<C> stored) {
+        return kept(end -> new SyncedDocument<>(platform, url, settings.tokens(), contents, stored, end));
     }
 
     /** Deletes the documents and the files of a folder. */

@@ -86,7 +86,10 @@ public abstract class Shared<T> implements AutoCloseable {
         }
     }
 
-    /** Returns what a function returns for the value. A text, or a document without access, stays readable. */
+    /**
+     * Returns what a function returns for the value. A local-first document, or a document without access, stays readable
+     * after a failure has closed it.
+     */
     public final <R extends @Nullable Object> R read(Function<? super T, ? extends R> function) {
         return inspect(() -> function.apply(value));
     }
@@ -94,8 +97,8 @@ public abstract class Shared<T> implements AutoCloseable {
     /**
      * Edits the value. The edits are applied locally when this returns.
      *
-     * @param edits if it throws, so does this method; a document then has none of its edits, while a text and a store keep
-     *              those that were made before
+     * @param edits if it throws, so does this method; a service document then has none of its edits, while a
+     *              local-first document and a store keep those that were made before
      */
     public final void edit(Consumer<? super T> edits) {
         this.<@Nullable Void>run(() -> {

@@ -7,7 +7,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.StoredDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -86,12 +86,13 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     /**
-     * Returns the texts that the store keeps because they can never be sent as edits, oldest first: copies of this text
-     * that the service has rejected or deleted, and what edits inserted that depend on a damaged record.
+     * Returns the texts that the store keeps because they can never be sent as edits, oldest first: copies of this
+     * local-first document that the service has rejected or deleted, and what edits inserted that depend on a damaged
+     * record. Those of tables and lists are JSON.
      */
     public final List<String> unsentTexts() {
         return inspect(() -> {
-            StoredText store = store();
+            StoredDocument<?> store = store();
             return store == null ? List.<String>of() : store.unsentTexts();
         });
     }
@@ -129,7 +130,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /** Returns the document in its store on this device, or null if it has none. */
     @Nullable
-    StoredText store() {
+    StoredDocument<?> store() {
         return null;
     }
 
@@ -137,8 +138,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
         return Outcome.then(answer, done -> answer.succeeded(null));
     }
 
-    private StoredText requireStore() {
-        StoredText store = store();
+    private StoredDocument<?> requireStore() {
+        StoredDocument<?> store = store();
         if (store == null) {
             throw new IllegalStateException(name() + " was opened without a store");
         }
@@ -147,7 +148,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     @Override
     final @Nullable Failure loss() {
-        StoredText store = store();
+        StoredDocument<?> store = store();
         return store == null ? null : store.loss();
     }
 

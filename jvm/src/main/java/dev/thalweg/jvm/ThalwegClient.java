@@ -25,6 +25,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Presence;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ public final class ThalwegClient implements AutoCloseable {
 
     /**
      * Returns a client of a service with another protocol, or of one in memory for tests, such as
-     * {@link dev.thalweg.loopback.LoopbackService#automatic}. It opens documents by their ids, and no texts.
+     * {@link dev.thalweg.loopback.LoopbackService#automatic}. It opens documents by their ids, and no others.
      *
      * @param service returns the service for the environment of this client, on whose thread it runs; called once
      */
@@ -244,7 +245,7 @@ public final class ThalwegClient implements AutoCloseable {
      * @return completes when the text has been fetched
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name) {
-        return documents.openText(name);
+        return documents.openLocal(name, LocalContents::text);
     }
 
     /**
@@ -256,7 +257,7 @@ public final class ThalwegClient implements AutoCloseable {
      *         text belongs to another service
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, Path folder) {
-        return documents.openText(name, folder, false);
+        return documents.openLocal(name, LocalContents::text, folder, false);
     }
 
     /**
@@ -266,7 +267,7 @@ public final class ThalwegClient implements AutoCloseable {
      * @param journal for any number of texts; used by this client only, and closed with it
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, BlockingJournal journal) {
-        return documents.openText(name, journal, false);
+        return documents.openLocal(name, LocalContents::text, journal, false);
     }
 
     /**
@@ -274,12 +275,72 @@ public final class ThalwegClient implements AutoCloseable {
      * one. From then on it belongs to this service.
      */
     public CompletableFuture<SharedDocument<RichText>> adoptText(String name, Path folder) {
-        return documents.openText(name, folder, true);
+        return documents.openLocal(name, LocalContents::text, folder, true);
     }
 
     /** Like {@link #adoptText(String, Path)}, for a text that is stored in a journal. */
     public CompletableFuture<SharedDocument<RichText>> adoptText(String name, BlockingJournal journal) {
-        return documents.openText(name, journal, true);
+        return documents.openLocal(name, LocalContents::text, journal, true);
+    }
+
+    /**
+     * Like {@link #openText(String)}, for tables.
+     *
+     * @return fails with a {@link ServiceException} with the code 409 if the service has another kind under the name
+     */
+    public CompletableFuture<SharedDocument<Tables>> openTables(String name) {
+        return documents.openLocal(name, LocalContents::tables);
+    }
+
+    /** Like {@link #openText(String, Path)}, for tables. */
+    public CompletableFuture<SharedDocument<Tables>> openTables(String name, Path folder) {
+        return documents.openLocal(name, LocalContents::tables, folder, false);
+    }
+
+    /** Like {@link #openText(String, BlockingJournal)}, for tables. */
+    public CompletableFuture<SharedDocument<Tables>> openTables(String name, BlockingJournal journal) {
+        return documents.openLocal(name, LocalContents::tables, journal, false);
+    }
+
+    /** Like {@link #adoptText(String, Path)}, for tables. */
+    public CompletableFuture<SharedDocument<Tables>> adoptTables(String name, Path folder) {
+        return documents.openLocal(name, LocalContents::tables, folder, true);
+    }
+
+    /** Like {@link #adoptText(String, BlockingJournal)}, for tables. */
+    public CompletableFuture<SharedDocument<Tables>> adoptTables(String name, BlockingJournal journal) {
+        return documents.openLocal(name, LocalContents::tables, journal, true);
+    }
+
+    /**
+     * Like {@link #openText(String)}, for a list.
+     *
+     * @return fails with a {@link ServiceException} with the code 409 if the service has another kind under the name
+     */
+    public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec) {
+        return documents.openLocal(name, agent -> LocalContents.list(agent, codec));
+    }
+
+    /** Like {@link #openText(String, Path)}, for a list. */
+    public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec, Path folder) {
+        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), folder, false);
+    }
+
+    /** Like {@link #openText(String, BlockingJournal)}, for a list. */
+    public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec,
+            BlockingJournal journal) {
+        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), journal, false);
+    }
+
+    /** Like {@link #adoptText(String, Path)}, for a list. */
+    public <E> CompletableFuture<SharedDocument<TypedList<E>>> adoptList(String name, Codec<E> codec, Path folder) {
+        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), folder, true);
+    }
+
+    /** Like {@link #adoptText(String, BlockingJournal)}, for a list. */
+    public <E> CompletableFuture<SharedDocument<TypedList<E>>> adoptList(String name, Codec<E> codec,
+            BlockingJournal journal) {
+        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), journal, true);
     }
 
     /**

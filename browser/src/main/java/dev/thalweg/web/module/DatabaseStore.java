@@ -2,7 +2,7 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserBytes;
 import dev.thalweg.web.platform.BrowserChannel;
 import dev.thalweg.web.platform.BrowserIds;
@@ -31,7 +31,7 @@ final class DatabaseStore extends DeviceStore {
     private final BrowserJournal database;
     private final String prefix;
     private final BrowserChannel channel;
-    private @Nullable StoredText text;
+    private @Nullable StoredDocument<?> text;
     private @Nullable JSObject listeners;
     private boolean leaving;
 
@@ -60,7 +60,7 @@ final class DatabaseStore extends DeviceStore {
     }
 
     /** Keeps a text up to date with other pages, and saves its edits when this page ends. */
-    void watch(StoredText opened) {
+    void watch(StoredDocument<?> opened) {
         text = opened;
         listeners = listen(type -> {
             leaving = type.equals("pagehide") || (leaving && type.equals("storage"));
@@ -75,15 +75,15 @@ final class DatabaseStore extends DeviceStore {
 
     /** Call this method after each edit. */
     void edited() {
-        StoredText edited = text;
+        StoredDocument<?> edited = text;
         byte[] record = leaving && edited != null ? edited.unstored() : null;
         if (edited != null && record != null) {
-            BrowserStorage.putLasting(prefix + edited.key() + "/" + edited.document().agent(),
+            BrowserStorage.putLasting(prefix + edited.key() + "/" + edited.agent(),
                     BrowserBytes.text(record));
         }
     }
 
-    private void recover(StoredText into) {
+    private void recover(StoredDocument<?> into) {
         for (String key : keys(prefix + into.key() + "/")) {
             String record = BrowserStorage.getLasting(key);
             if (record != null) {

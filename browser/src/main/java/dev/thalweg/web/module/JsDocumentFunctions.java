@@ -3,6 +3,7 @@ package dev.thalweg.web.module;
 import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.localfirst.DocumentFunctions;
+import dev.thalweg.sync.internal.TableReplica;
 import java.util.HashMap;
 import java.util.Map;
 import org.teavm.jso.JSClass;
@@ -55,8 +56,8 @@ public final class JsDocumentFunctions {
     @JSExport
     public static JsSession connectTables(JSObject document, JSObject url, JSObject name, JSObject options) {
         int handle = handle(document);
-        JsSession session = JsSession.open(DOCUMENTS.tables(handle), DOCUMENTS.store(handle), TableJson::changes, url,
-                name, options);
+        JsSession session = JsSession.open(new TableReplica(DOCUMENTS.tables(handle)), DOCUMENTS.store(handle),
+                TableJson::changes, url, name, options);
         JsSession previous = SESSIONS.put(handle, session);
         if (previous != null) {
             previous.end();
@@ -70,15 +71,23 @@ public final class JsDocumentFunctions {
         return text.connect(url, name, options);
     }
 
-    /** Opens a text: see {@link JsText#open}. Returns it with its session. */
+    /** Opens a document of a service: see {@link LocalOpening#open}. Returns its contents with its session. */
     @JSExport
+    public static JSPromise<Object> open(JSObject kind, JSObject name, JSObject options, JSObject openFile) {
+        Errors.install();
+        return JsPromises.<LocalOpening.Opened>start(options,
+                outcome -> LocalOpening.atService(name, options, openFile, outcome).open(Js.text(kind, "kind")),
+                LocalOpening.Opened::members, late -> late.session().end());
+    }
+
+    /**
+     * Opens a text of a service.
+     *
+     * @deprecated Use {@link #open}.
+     */
+    @Deprecated
     public static JSPromise<Object> openText(JSObject name, JSObject options, JSObject openFile) {
-        return JsPromises.<JsText>start(options, outcome -> JsText.open(name, options, openFile, outcome), text -> {
-            JSObject opened = Js.object();
-            Js.define(opened, "text", text);
-            Js.define(opened, "session", text.session());
-            return opened;
-        }, text -> text.end());
+        return open(Js.out("text"), name, options, openFile);
     }
 
     /** Deletes all documents of a store: see {@link TextStore#clear}. */

@@ -4,27 +4,27 @@ import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
-import dev.thalweg.eventgraph.EventDocument;
-import dev.thalweg.eventgraph.RichChange;
-import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
-import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.sync.SyncClient;
-import dev.thalweg.sync.SyncDocument;
-import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.SyncSession;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Link;
+import dev.thalweg.sync.internal.OpenDocument;
+import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.ServiceLink;
+import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
+import dev.thalweg.web.platform.BrowserTimers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
@@ -34,21 +34,21 @@ import org.teavm.jso.JSObject;
 import org.teavm.jso.JSProperty;
 import org.teavm.jso.core.JSPromise;
 
-/** The JavaScript class {@code Session}: synchronizes a text or tables through a server. */
+/** The JavaScript class {@code Session}: synchronizes and stores a local-first document. */
 @JSClass(name = "Session")
 public final class JsSession {
     private static final double CLOSE_MILLIS = 5_000;
 
-    private final Platform platform;
+    private final Timers timers = new BrowserTimers();
     private final EphemeralStore presence;
     private final List<JsListener> targets = new ArrayList<>();
     private final JsListeners listeners = new JsListeners();
     private final PendingPromises pending = new PendingPromises();
-    private final EventDocument<?> document;
+    private final OpenDocument<?> document;
     private final String name;
-    private final SyncSession<?> session;
+    private final Link session;
+    private final @Nullable TextStore<?> store;
     private boolean sending;
-    private @Nullable TextStore store;
     private boolean released;
     /* Failures of the store that wait until the application has the session and can listen. */
     private final List<Failure> storeFailures = new ArrayList<>();
@@ -59,55 +59,97 @@ public final class JsSession {
     /**
      * Creates a session, which must be started.
      *
-     * @param toJson  converts changes for the {@code changed} event
+     * @param store  has read the replica; null for a document in memory
+     * @param toJson converts changes for the {@code changed} event; returns null if there is to be none
+     * @param merged receives the changes of other replicas before that event
+     */
+    <C> JsSession(Replica<C> replica, @Nullable TextStore<C> store, EphemeralStore presence, Link.Transport transport,
+            String name, Function<C, @Nullable JsonValue> toJson, Consumer<C> merged) {
+        this.store = store;
+        this.presence = presence;
+        this.name = name;
+        document = new OpenDocument<>(replica, store == null ? null : store.text, presence, transport,
+                new Events<>(toJson, merged));
+        session = document.link();
+        if (store != null && store.damage != null) {
+            reportStore(store.damage);
+        }
+        document.attachStore();
+    }
+
+    private final class Events<C> implements OpenDocument.Listener<C> {
+        private final Function<C, @Nullable JsonValue> toJson;
+        private final Consumer<C> merged;
+
+        Events(Function<C, @Nullable JsonValue> toJson, Consumer<C> merged) {
+            this.toJson = toJson;
+            this.merged = merged;
+        }
+
+        @Override
+        public void changed(C changes) {
+            try {
+                merged.accept(changes);
+            } finally {
+                JsonValue json = toJson.apply(changes);
+                if (json != null) {
+                    dispatchChanges(json);
+                }
+            }
+        }
+
+        @Override
+        public void present(List<EphemeralChange> changes) {
+            ThrowableCollector.forEach(changes, JsSession.this::present);
+        }
+
+        @Override
+        public void synced() {
+            opened(null);
+        }
+
+        @Override
+        public void failed(Failure failure) {
+            report(failure);
+            if (store != null && ++failures > 1) {
+                // The first attempt also fails if the token must be renewed, or is invalid.
+                opened(null);
+            }
+        }
+
+        @Override
+        public void stateChanged(SyncSession.State state) {
+            dispatch(Plain.event("state").put("state", label(state)).build());
+        }
+
+        @Override
+        public void storeFailed(Failure failure) {
+            reportStore(failure);
+        }
+
+        @Override
+        public void ended(Failure failure) {
+            boolean open = session.state() != SyncSession.State.CLOSED;
+            end(failure);
+            if (open) {
+                report(failure);
+            }
+        }
+    }
+
+    /** Tells the listeners about edits of other replicas. */
+    void dispatchChanges(JsonValue changes) {
+        dispatch(Plain.event("changed").put("changes", changes).build());
+    }
+
+    /**
+     * Returns the transport to a document of a service.
+     *
      * @param options with the {@code tokenProvider} and an optional {@code webSocket}
      */
-    <C> JsSession(EventDocument<C> document, EphemeralStore presence, Function<C, JsonValue> toJson, String url,
-            TokenProvider.Request request, JSObject options) {
-        this.document = document;
-        this.presence = presence;
-        name = request.documentId();
-        platform = BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket")));
-        session = new SyncSession<>(platform, url, new JsTokens(Js.member(options, "tokenProvider")), request,
-                SyncDocument.of(document), presence, SyncLimits.DEFAULT, new SyncSession.Listener<C>() {
-                    @Override
-                    public void changed(C changes) {
-                        if (store != null) {
-                            store.text.changed();
-                        }
-                        dispatch(Plain.event("changed").put("changes", toJson.apply(changes)).build());
-                    }
-
-                    @Override
-                    public void present(List<EphemeralChange> changes) {
-                        ThrowableCollector.forEach(changes, JsSession.this::present);
-                    }
-
-                    @Override
-                    public void synced() {
-                        if (store != null) {
-                            store.text.exchanged();
-                        }
-                        opened(null);
-                    }
-
-                    @Override
-                    public void failed(Failure failure) {
-                        if (store != null) {
-                            store.text.failed(failure);
-                        }
-                        report(failure);
-                        if (store != null && ++failures > 1) {
-                            // The first attempt also fails if the token must be renewed, or is invalid.
-                            opened(null);
-                        }
-                    }
-
-                    @Override
-                    public void stateChanged(SyncSession.State state) {
-                        dispatch(Plain.event("state").put("state", label(state)).build());
-                    }
-                });
+    static Link.Transport service(String url, TokenProvider.Request document, JSObject options) {
+        return ServiceLink.transport(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
+                url, new JsTokens(Js.member(options, "tokenProvider")), document);
     }
 
     private static String label(SyncSession.State state) {
@@ -119,41 +161,21 @@ public final class JsSession {
         };
     }
 
-    /** Creates a session and starts connecting. */
-    static <C> JsSession open(EventDocument<C> document, EphemeralStore presence, Function<C, JsonValue> toJson,
+    /** Creates a session without a store and starts connecting. */
+    static <C> JsSession open(Replica<C> replica, EphemeralStore presence, Function<C, @Nullable JsonValue> toJson,
             JSObject url, JSObject name, JSObject options) {
-        JsSession made = new JsSession(document, presence, toJson, Js.text(url, "url"),
-                new TokenProvider.Request(ServiceOptions.tenant(options), Js.text(name, "name"), false), options);
+        String address = Js.text(url, "url");
+        String document = Js.text(name, "name");
+        JsSession made = new JsSession(replica, null, presence,
+                service(address, new TokenProvider.Request(ServiceOptions.tenant(options), document, false), options),
+                document, toJson, change -> {});
         made.session.start();
         return made;
     }
 
-    /** Stores all edits. Called before the session is started. */
-    void storeIn(TextStore texts, RichText text) {
-        store = texts;
-        if (texts.damage != null) {
-            reportStore(texts.damage);
-        }
-        texts.text.attach(text, session, new StoredText.Listener() {
-            @Override
-            public void changed(RichChange change) {
-                dispatch(Plain.event("changed").put("changes", change.toJson()).build());
-            }
-
-            @Override
-            public void storeFailed(Failure failure) {
-                reportStore(failure);
-            }
-
-            @Override
-            public void ended(Failure failure) {
-                boolean open = session.state() != SyncSession.State.CLOSED;
-                end(failure);
-                if (open) {
-                    report(failure);
-                }
-            }
-        });
+    /** Returns whether the document can be used before it was fetched. */
+    boolean isAvailable() {
+        return document.isAvailable();
     }
 
     private void report(Failure failure) {
@@ -172,7 +194,7 @@ public final class JsSession {
     }
 
     private void reportStoreSoon() {
-        platform.timers().schedule(0, () -> {
+        timers.schedule(0, () -> {
             while (opening == null && !storeFailures.isEmpty()) {
                 report(storeFailures.remove(0));
             }
@@ -210,13 +232,6 @@ public final class JsSession {
         }
     }
 
-    /** Checks the arguments of a session that will be created later. */
-    static void requireValid(String document, JSObject options) {
-        JournalLimits.name(document);
-        var unusedTokens = new JsTokens(Js.member(options, "tokenProvider"));
-        var unusedSockets = BrowserSockets.required(Js.member(options, "webSocket"));
-    }
-
     boolean refusesEdits() {
         return session.state() != SyncSession.State.CLOSED && !session.allowsEdits();
     }
@@ -237,12 +252,9 @@ public final class JsSession {
         }
         if (!sending) {
             sending = true;
-            platform.timers().schedule(0, () -> {
+            timers.schedule(0, () -> {
                 sending = false;
-                session.send();
-                if (store != null) {
-                    store.text.changed();
-                }
+                document.edited();
             });
         }
     }
@@ -275,7 +287,7 @@ public final class JsSession {
     public JSPromise<Object> synced(JSObject options) {
         return JsPromises.<SyncClient.SyncReport>start(options, pending.untilClosed(outcome -> {
             requireOpen();
-            whenSynced(outcome);
+            document.whenSynced(outcome);
         }), report -> Js.undefined());
     }
 
@@ -284,15 +296,7 @@ public final class JsSession {
         return synced(Js.undefined());
     }
 
-    private void whenSynced(Outcome<SyncClient.SyncReport> outcome) {
-        if (store == null) {
-            session.whenSynced(outcome);
-        } else {
-            store.text.whenSynced(session, outcome);
-        }
-    }
-
-    private StoredText storedText() {
+    private StoredDocument<?> storedText() {
         if (store == null) {
             throw new IllegalStateException("the document was opened without a store");
         }
@@ -309,7 +313,7 @@ public final class JsSession {
     @JSExport
     @JSProperty
     public boolean isDirty() {
-        return store == null ? session.acknowledgedEvents() < document.graph().size() : store.text.isDirty();
+        return document.isDirty();
     }
 
     /** Returns the texts that the store keeps because they can never be sent as edits. */
@@ -373,13 +377,13 @@ public final class JsSession {
                 }
             }
         };
-        Subscription timeout = platform.timers().schedule(CLOSE_MILLIS, finish);
+        Subscription timeout = timers.schedule(CLOSE_MILLIS, finish);
         Runnable done = () -> {
             timeout.cancel();
             finish.run();
         };
         if (session.state() == SyncSession.State.CONNECTING || session.state() == SyncSession.State.ONLINE) {
-            whenSynced(DeviceStore.always(done));
+            document.whenSynced(DeviceStore.always(done));
         } else if (store == null) {
             done.run();
         } else {

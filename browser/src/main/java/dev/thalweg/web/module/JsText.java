@@ -1,7 +1,5 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.driver.DocumentUrl;
-import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.Affinity;
 import dev.thalweg.eventgraph.Authorship;
@@ -13,16 +11,12 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.eventgraph.TextCursor;
 import dev.thalweg.eventgraph.TextDocument;
-import dev.thalweg.eventgraph.TextHistory;
 import dev.thalweg.eventgraph.TextJson;
 import dev.thalweg.eventgraph.TextPlayer;
 import dev.thalweg.eventgraph.TextUndoManager;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.platform.Failure;
-import dev.thalweg.platform.Outcome;
-import dev.thalweg.sync.internal.StoredText;
-import dev.thalweg.web.platform.BrowserIds;
+import dev.thalweg.sync.internal.TextReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +35,7 @@ public final class JsText {
     private static final String BOUNDS = "position";
 
     private final TextDocument document;
+    private final TextReplica replica;
     private @Nullable Tools tools;
     private @Nullable JsSession session;
     private @Nullable JsCollaborativeText collaborative;
@@ -61,84 +56,22 @@ public final class JsText {
         Errors.install();
         String name = Js.text(agent, "agent");
         document = Js.missing(file) ? new TextDocument(name) : TextDocument.load(name, Bytes.in(file, "file"));
+        replica = new TextReplica(document);
     }
 
-    private JsText(TextDocument document) {
-        this.document = document;
-    }
-
-    /**
-     * Opens a text of a service and starts to synchronize it.
-     *
-     * @param openFile see {@link TextStore#read}
-     * @param outcome  receives the text, whose {@link #session} exists
-     */
-    static void open(JSObject nameOrUrl, JSObject options, JSObject openFile, Outcome<JsText> outcome) {
-        Errors.install();
-        DocumentUrl url = DocumentUrl.of(Js.text(nameOrUrl, "name"), ServiceOptions.endpoint(options));
-        String store = Js.optionalText(Js.member(options, "store"), "store");
-        if (store == null) {
-            new JsText(new TextDocument(StoredText.replicaName(new BrowserIds()))).open(url, options, null, outcome);
-            return;
-        }
-        JsSession.requireValid(url.documentId(), options);
-        TextStore.read(openFile, store, url, TextStore.isSet(options, "adopt"), Outcome.then(outcome,
-                stored -> new JsText(stored.text.document()).open(url, options, stored, outcome)));
-    }
-
-    /* A text that is stored can be used before it was fetched, and while the service is unavailable. */
-    private void open(DocumentUrl url, JSObject options, @Nullable TextStore store, Outcome<JsText> outcome) {
-        JsSession created = new JsSession(text(), new EphemeralStore(document.agent()), RichChange::toJson,
-                url.endpoint().ordererUrl(),
-                new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), options);
-        session = created;
-        if (store != null) {
-            created.storeIn(store, text());
-        }
-        AbortOption abort = new AbortOption(options, reason -> created.end());
-        Outcome<Boolean> opened = new Outcome<>() {
-            @Override
-            public void succeeded(Boolean done) {
-                abort.end();
-                outcome.succeeded(JsText.this);
-            }
-
-            @Override
-            public void failed(Failure failure) {
-                abort.end();
-                created.end();
-                outcome.failed(failure);
-            }
-        };
-        if (store != null && store.text.isAvailable()) {
-            created.start(null);
-            opened.succeeded(true);
-        } else if (!abort.isAborted()) {
-            created.start(opened);
-        }
-    }
-
-    /** Returns the session that synchronizes this text. */
-    JsSession session() {
-        if (session == null) {
-            throw new IllegalStateException("the text was never connected");
-        }
-        return session;
-    }
-
-    /** Ends the synchronization. */
-    void end() {
-        if (session != null) {
-            session.end();
-        }
+    /** Creates the text of a session. */
+    JsText(TextReplica replica, JsSession session) {
+        this.replica = replica;
+        this.session = session;
+        document = replica.document();
+        var unused = tools();
     }
 
     private Tools tools() {
         Tools existing = tools;
         if (existing == null) {
-            TextHistory history = new TextHistory(document);
-            RichText text = new RichText(history);
-            existing = new Tools(text, new TextUndoManager(text), new TextPlayer(history));
+            RichText text = replica.text();
+            existing = new Tools(text, new TextUndoManager(text), new TextPlayer(text.history()));
             tools = existing;
         }
         return existing;
@@ -191,7 +124,8 @@ public final class JsText {
 
     /** Synchronizes this text through a server. Disposes of the previous session. */
     JsSession connect(JSObject url, JSObject name, JSObject options) {
-        JsSession created = JsSession.open(text(), new EphemeralStore(document.agent()), RichChange::toJson, url,
+        var unused = tools();
+        JsSession created = JsSession.open(replica, new EphemeralStore(document.agent()), RichChange::toJson, url,
                 name, options);
         if (session != null) {
             session.end();

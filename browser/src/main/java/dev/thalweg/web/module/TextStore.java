@@ -4,7 +4,8 @@ import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserTimers;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
-/** A text that is stored in a database of the browser, or in a folder of Node.js. */
-final class TextStore {
-    /** The text. */
-    final StoredText text;
+/** A local-first document that is stored in a database of the browser, or in a folder of Node.js. */
+final class TextStore<C> {
+    /** The document. */
+    final StoredDocument<C> text;
     /** Describes damage to the file, if there is any. */
     final @Nullable Failure damage;
     /** Must be called after each edit, in the same turn of the event loop. */
@@ -23,7 +24,7 @@ final class TextStore {
     /** Releases the database or the file, after the text has been closed. */
     final Runnable release;
 
-    private TextStore(StoredText text, @Nullable Failure damage, Runnable edited, Runnable release) {
+    private TextStore(StoredDocument<C> text, @Nullable Failure damage, Runnable edited, Runnable release) {
         this.text = text;
         this.damage = damage;
         this.edited = edited;
@@ -31,26 +32,27 @@ final class TextStore {
     }
 
     /**
-     * Reads a text, or creates an empty one.
+     * Reads a document into an empty replica.
      *
      * @param openFile the function of {@code thalweg-local.js} that opens the file of a text in a folder
      * @param name     the name of the database, or the folder
      */
-    static void read(JSObject openFile, String name, DocumentUrl url, boolean adopt, Outcome<TextStore> outcome) {
+    static <C> void read(JSObject openFile, String name, DocumentUrl url, boolean adopt, Replica<C> replica,
+            Outcome<TextStore<C>> outcome) {
         if (hasDatabases()) {
-            DatabaseStore.open(name, Outcome.then(outcome, store -> StoredText.open(store, url, adopt,
+            DatabaseStore.open(name, Outcome.then(outcome, store -> StoredDocument.open(store, url, adopt, replica,
                     new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
                         store.watch(text);
-                        outcome.succeeded(new TextStore(text, null, store::edited, store::close));
+                        outcome.succeeded(new TextStore<>(text, null, store::edited, store::close));
                     }))));
             return;
         }
         FolderStore.call(openFile, Js.out(name), Js.out(url.documentId()), Outcome.then(outcome, file -> {
             Runnable release = () -> FolderStore.call(Js.member(file, "close"), file, file, Outcome.ignored());
             Outcome<Boolean> failed = releasing(release, outcome);
-            FolderStore.of(file, Outcome.then(failed, store -> StoredText.open(store, url, adopt, new BrowserTimers(),
-                    Outcome.then(failed,
-                            text -> outcome.succeeded(new TextStore(text, store.takeDamage(), () -> {}, release))))));
+            FolderStore.of(file, Outcome.then(failed, store -> StoredDocument.open(store, url, adopt, replica,
+                    new BrowserTimers(), Outcome.then(failed, text -> outcome
+                            .succeeded(new TextStore<>(text, store.takeDamage(), () -> {}, release))))));
         }));
     }
 

@@ -55,6 +55,13 @@ final class Items<T> extends Units {
         length++;
     }
 
+    /** Returns the units that runs of the same document insert. */
+    List<T> insertedBy(List<Batch> runs) {
+        List<T> all = new ArrayList<>();
+        runs.forEach(run -> all.addAll(sameType(run.inserted).items));
+        return all;
+    }
+
     @Override
     Items<T> none() {
         return new Items<>(form);

@@ -109,6 +109,20 @@ public final class ListDocument extends AbstractEventDocument<List<ListChange>> 
     }
 
     /**
+     * Returns the values that the {@linkplain #waiting pending} events insert or set. This is all that can be recovered
+     * from them if the events that they depend on are lost.
+     */
+    public List<JsonValue> waitingValues() {
+        List<JsonValue> values = new ArrayList<>();
+        for (ListSlot slot : slots.insertedBy(store.waitingRuns())) {
+            if (!(slot instanceof ListSlot.Place)) {
+                values.add(slot.value());
+            }
+        }
+        return values;
+    }
+
+    /**
      * Returns the event that inserted an element.
      *
      * @throws IllegalArgumentException if the index is outside the list

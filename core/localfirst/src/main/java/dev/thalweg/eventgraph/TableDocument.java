@@ -93,6 +93,27 @@ public final class TableDocument extends AbstractEventDocument<List<RowChange>> 
     }
 
     /**
+     * Returns the values that the {@linkplain #waiting pending} events write, by table, row and column. This is all that
+     * can be recovered from them if the events that they depend on are lost.
+     */
+    public JsonObject waitingCells() {
+        Map<String, Map<String, JsonObject>> written = new TreeMap<>();
+        for (RowOperation operation : operations.insertedBy(store.waitingRuns())) {
+            JsonObject values = operation instanceof RowOperation.Insert insert ? insert.values()
+                    : operation instanceof RowOperation.Update update ? JsonObject.of(update.column(), update.value())
+                            : JsonObject.EMPTY;
+            for (int i = 0; i < values.size(); i++) {
+                Map<String, JsonObject> table = written.computeIfAbsent(operation.table(), name -> new TreeMap<>());
+                table.put(operation.row(),
+                        table.getOrDefault(operation.row(), JsonObject.EMPTY).with(values.name(i), values.value(i)));
+            }
+        }
+        JsonObject.Builder tables = JsonObject.builder();
+        written.forEach((name, table) -> tables.put(name, JsonObject.of(table)));
+        return tables.build();
+    }
+
+    /**
      * Inserts a row, or adds columns to an existing one.
      *
      * @param values the values by column; may be empty

@@ -9,7 +9,7 @@ import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalLimits;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Replica;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -134,7 +134,7 @@ public final class StoredTexts {
     }
 
     private void open(String stream, Outcome<SyncJournal> outcome) {
-        SyncJournal.open(journal, stream, StoredText.replicaName(ids), SyncLimits.DEFAULT, TEXTS, outcome);
+        SyncJournal.open(journal, stream, Replica.newName(ids), SyncLimits.DEFAULT, TEXTS, outcome);
     }
 
     /* Merges what the other replicas have, which nobody may have sent. */

@@ -8,7 +8,6 @@ import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.eventgraph.RichText;
-import dev.thalweg.eventgraph.TextHistory;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
@@ -19,7 +18,10 @@ import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.replication.internal.DeviceStore;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.ServiceLink;
+import dev.thalweg.sync.internal.StoredDocument;
+import dev.thalweg.sync.internal.TextReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -107,8 +109,8 @@ final class SimulatedDevice implements Ids {
     Tab open(String address, String tenant, boolean adopt, boolean online) {
         Tab tab = new Tab();
         tabs.add(tab);
-        StoredText.open(tab.store, new DocumentUrl(ServiceEndpoint.at(address, tenant), "minutes"), adopt,
-                platform.timers(), Outcome.then(Outcome.ignored(), stored -> tab.start(stored, online)));
+        StoredDocument.open(tab.store, new DocumentUrl(ServiceEndpoint.at(address, tenant), "minutes"), adopt,
+                tab.replica, platform.timers(), Outcome.then(Outcome.ignored(), stored -> tab.start(stored, online)));
         return tab;
     }
 
@@ -118,7 +120,7 @@ final class SimulatedDevice implements Ids {
 
     /** One opening of the text, with its own connection to the store. Its fields are set when it has been read. */
     @SuppressWarnings("NullAway.Init")
-    final class Tab implements SyncSession.Listener<RichChange>, StoredText.Listener {
+    final class Tab implements SyncSession.Listener<RichChange>, StoredDocument.Listener<RichChange> {
         final DeviceStore store = new DeviceStore(new Connection(this), "the disk", SimulatedDevice.this,
                 new ArrayList<>()) {
             @Override
@@ -131,7 +133,8 @@ final class SimulatedDevice implements Ids {
             }
         };
         final List<String> reports = new ArrayList<>();
-        StoredText stored;
+        final TextReplica replica = new TextReplica(Replica.newName(SimulatedDevice.this));
+        StoredDocument<RichChange> stored;
         RichText text;
         SyncSession<RichChange> session;
         boolean started;
@@ -139,13 +142,13 @@ final class SimulatedDevice implements Ids {
         Failure closedBy;
         private boolean killed;
 
-        private void start(StoredText opened, boolean online) {
+        private void start(StoredDocument<RichChange> opened, boolean online) {
             stored = opened;
-            text = new RichText(new TextHistory(opened.document()));
+            text = replica.text();
             session = new SyncSession<>(platform, ADDRESS, () -> TOKEN, text, new EphemeralStore(text.agent()),
                     SyncLimits.DEFAULT, this);
             started = true;
-            opened.attach(text, session, this);
+            opened.attach(new ServiceLink(session), this);
             if (online) {
                 session.start();
             }
@@ -163,7 +166,7 @@ final class SimulatedDevice implements Ids {
 
         RecordedOutcome<SyncClient.SyncReport> whenSynced() {
             RecordedOutcome<SyncClient.SyncReport> outcome = new RecordedOutcome<>();
-            stored.whenSynced(session, outcome);
+            stored.whenSynced(new ServiceLink(session), outcome);
             return outcome;
         }
 

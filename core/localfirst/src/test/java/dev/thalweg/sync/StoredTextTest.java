@@ -101,7 +101,7 @@ class StoredTextTest {
     void aKeystrokeTakesAsManyBytesAfterManyOpenings() throws ProtocolException {
         double first = bytesPerKeystroke(offline());
         Tab tab = offline();
-        TextDocument history = tab.stored.document();
+        TextDocument history = tab.replica.document();
         for (int i = 0; i < 10_000; i++) {
             // What an opening with one edit leaves in the document.
             history.merge(List.of(new TextRun(

@@ -3,7 +3,6 @@ package dev.thalweg.sync.internal;
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.driver.DocumentUrl;
-import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -51,7 +50,7 @@ final class UnassignedText {
      * @param adopt   whether to read it even then
      * @param replica receives the contents of each stream
      */
-    void read(boolean adopt, Consumer<TextDocument> replica, Outcome<Boolean> outcome) {
+    void read(boolean adopt, Consumer<TextReplica> replica, Outcome<Boolean> outcome) {
         String prefix = DeviceStore.UNASSIGNED + Percent.encode(url.documentId()) + "/";
         if (prefix.length() > JournalLimits.MAX_NAME) {
             outcome.succeeded(true);
@@ -87,7 +86,7 @@ final class UnassignedText {
         }));
     }
 
-    private void read(String stream, Consumer<TextDocument> replica, Outcome<Boolean> outcome) {
+    private void read(String stream, Consumer<TextReplica> replica, Outcome<Boolean> outcome) {
         Journal journal = store.journal;
         journal.extent(stream, Outcome.then(outcome, extent -> DocumentLog.readRecords(journal, stream, 0,
                 new ArrayList<>(), Outcome.then(outcome, entries -> journal.snapshot(stream,
@@ -101,8 +100,8 @@ final class UnassignedText {
                         }))))));
     }
 
-    private TextDocument document(String stream, List<JournalEntry> entries) {
-        TextDocument document = StoredText.newReplica(store.ids);
+    private TextReplica document(String stream, List<JournalEntry> entries) {
+        TextReplica document = new TextReplica(Replica.newName(store.ids));
         for (JournalEntry entry : entries) {
             try {
                 var unused = document.merge(entry instanceof JournalEntry.Intact intact ? intact.bytes() : new byte[0]);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Plain texts that can never be sent as edits, which a store keeps until the application discards them. */
+/** Plain texts or JSON that can never be sent as edits, which a store keeps until the application discards them. */
 final class UnsentTexts {
     private final Journal journal;
     private final String stream;

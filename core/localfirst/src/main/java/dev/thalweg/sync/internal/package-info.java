@@ -1,6 +1,6 @@
 /**
- * Texts in the store of a device, for the clients in Java and JavaScript. Start with
- * {@link dev.thalweg.sync.internal.StoredText}. Not part of the API.
+ * Open local-first documents and their stores on a device, for the clients in Java and JavaScript. Start with
+ * {@link dev.thalweg.sync.internal.OpenDocument}. Not part of the API.
  */
 @NullMarked
 package dev.thalweg.sync.internal;

@@ -7,11 +7,6 @@ import dev.thalweg.driver.Tokens;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
-import dev.thalweg.eventgraph.RichChange;
-import dev.thalweg.eventgraph.RichText;
-import dev.thalweg.eventgraph.TextDocument;
-import dev.thalweg.eventgraph.TextHistory;
-import dev.thalweg.eventgraph.TextUndoManager;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.Failure;
@@ -19,11 +14,10 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.Reading;
-import dev.thalweg.sync.SyncClient;
-import dev.thalweg.sync.SyncDocument;
-import dev.thalweg.sync.SyncLimits;
-import dev.thalweg.sync.SyncSession;
-import dev.thalweg.sync.internal.StoredText;
+import dev.thalweg.sync.internal.Link;
+import dev.thalweg.sync.internal.OpenDocument;
+import dev.thalweg.sync.internal.ServiceLink;
+import dev.thalweg.sync.internal.StoredDocument;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,15 +25,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A local-first text: stored on the device if it has a store, and exchanged with a service whenever it is connected. */
-final class SyncedText extends SharedDocument<RichText> {
-    private final TextUndoManager undo;
-    private final @Nullable StoredText stored;
-    private final SyncSession<RichChange> session;
+/**
+ * A local-first document: stored on the device if it has a store, and exchanged with a service whenever it is connected.
+ *
+ * @param <T> the value that the application uses
+ * @param <C> the type of a change
+ */
+final class SyncedDocument<T, C> extends SharedDocument<T> {
+    private final LocalContents<T, C> contents;
+    private final @Nullable StoredDocument<C> stored;
+    private final OpenDocument<C> open;
+    private final Link session;
     private final EphemeralStore ephemeral;
     private final Map<String, List<Value<?>>> values = new HashMap<>();
     private final Tickets tokens;
-    private @Nullable Outcome<SharedDocument<RichText>> opening;
+    private @Nullable Outcome<SharedDocument<T>> opening;
+    /* Whether a call of edit is running, whose edits are stored and sent together. */
+    private boolean applying;
 
     /** Remembers the latest token, which names the user. */
     private static final class Tickets implements TokenProvider {
@@ -63,40 +65,41 @@ final class SyncedText extends SharedDocument<RichText> {
         }
     }
 
-    /** @param stored null for a text in memory */
-    SyncedText(JvmPlatform platform, DocumentUrl url, TokenProvider provider, @Nullable StoredText stored,
-            Runnable onEnd) {
-        super(platform, url.documentId(), new RichText(new TextHistory(stored != null ? stored.document()
-                : new TextDocument(StoredText.replicaName(platform.platform().ids())))), onEnd);
-        RichText text = value();
+    /** @param stored null for a document in memory */
+    SyncedDocument(JvmPlatform platform, DocumentUrl url, TokenProvider provider, LocalContents<T, C> contents,
+            @Nullable StoredDocument<C> stored, Runnable onEnd) {
+        super(platform, url.documentId(), contents.value(), onEnd);
+        this.contents = contents;
         this.stored = stored;
-        text.checkEdits(platform.strict().timers()::requireThread);
-        undo = new TextUndoManager(text);
         tokens = new Tickets(provider);
-        ephemeral = new EphemeralStore(text.agent());
-        session = new SyncSession<>(platform.platform(), url.endpoint().ordererUrl(), tokens,
-                new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), SyncDocument.of(text),
-                ephemeral, SyncLimits.DEFAULT, new Changes());
-        text.host().readOnly = () -> !session.allowsEdits();
+        ephemeral = new EphemeralStore(contents.replica().agent());
+        open = new OpenDocument<>(contents.replica(), stored, ephemeral,
+                ServiceLink.transport(platform.platform(), url.endpoint().ordererUrl(), tokens,
+                        new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false)),
+                new Changes());
+        session = open.link();
+        contents.attach(platform.strict().timers()::requireThread, session::allowsEdits, () -> {
+            if (!applying) {
+                edited();
+            }
+        });
     }
 
     /**
-     * Starts to synchronize and reports when the text can be used. Without a connection, that is possible only with a
+     * Starts to synchronize and reports when the document can be used. Without a connection, that is possible only with a
      * store, because edits would be lost otherwise.
      */
-    void start(Outcome<SharedDocument<RichText>> outcome) {
+    void start(Outcome<SharedDocument<T>> outcome) {
         opening = outcome;
-        if (stored != null) {
-            stored.attach(value(), session, new Storage());
-        }
+        open.attachStore();
         session.start();
-        if (stored != null && stored.isAvailable()) {
+        if (open.isAvailable()) {
             opened(null);
         }
     }
 
     private void opened(@Nullable Failure failure) {
-        Outcome<SharedDocument<RichText>> outcome = opening;
+        Outcome<SharedDocument<T>> outcome = opening;
         opening = null;
         if (outcome != null && failure != null) {
             outcome.failed(failure);
@@ -105,7 +108,7 @@ final class SyncedText extends SharedDocument<RichText> {
         }
     }
 
-    /* The text ends when the store has finished, so that it can be opened again at once. */
+    /* The document ends when the store has finished, so that it can be opened again at once. */
     private void fail(Failure failure) {
         session.dispose(failure);
         whenStored(() -> {
@@ -115,11 +118,12 @@ final class SyncedText extends SharedDocument<RichText> {
         });
     }
 
-    /** Receives what happens in the store. */
-    private final class Storage implements StoredText.Listener {
+    /** Receives what others did, and what happens in the store. */
+    private final class Changes implements OpenDocument.Listener<C> {
         @Override
-        public void changed(RichChange change) {
-            SyncedText.this.changed();
+        public void changed(C change) {
+            SyncedDocument.this.changed();
+            contents.merged(change);
         }
 
         @Override
@@ -131,17 +135,6 @@ final class SyncedText extends SharedDocument<RichText> {
         public void ended(Failure failure) {
             fail(failure);
         }
-    }
-
-    /** Receives what others did. */
-    private final class Changes implements SyncSession.Listener<RichChange> {
-        @Override
-        public void changed(RichChange changes) {
-            if (stored != null) {
-                stored.changed();
-            }
-            SyncedText.this.changed();
-        }
 
         @Override
         public void present(List<EphemeralChange> changes) {
@@ -152,18 +145,12 @@ final class SyncedText extends SharedDocument<RichText> {
 
         @Override
         public void synced() {
-            if (stored != null) {
-                stored.exchanged();
-            }
             opened(null);
         }
 
         @Override
         public void failed(Failure failure) {
             if (!failure.retryable()) {
-                if (stored != null) {
-                    stored.failed(failure);
-                }
                 fail(failure);
             } else if (stored != null) {
                 opened(null);
@@ -172,34 +159,36 @@ final class SyncedText extends SharedDocument<RichText> {
     }
 
     @Override
-    void apply(Consumer<? super RichText> edits) {
-        int before = value().graph().size();
+    void apply(Consumer<? super T> edits) {
+        var unused = step(() -> edits.accept(value()));
+    }
+
+    /* Returns whether there are new events. */
+    private boolean step(Runnable edits) {
+        int before = contents.replica().size();
+        boolean nested = applying;
+        applying = true;
         try {
-            edits.accept(value());
+            contents.stopCapturing();
+            edits.run();
         } finally {
-            undo.stopCapturing();
-            if (value().graph().size() > before) {
+            applying = nested;
+            contents.stopCapturing();
+            if (contents.replica().size() > before) {
                 edited();
             }
         }
+        return contents.replica().size() > before;
     }
 
     private void edited() {
-        if (stored != null) {
-            stored.changed();
-        }
-        session.send();
+        open.edited();
         changed();
     }
 
     @Override
     void whenSynced(Answer<@Nullable Void> answer) {
-        Outcome<SyncClient.SyncReport> outcome = Outcome.then(answer, report -> answer.succeeded(null));
-        if (stored == null) {
-            session.whenSynced(outcome);
-        } else {
-            stored.whenSynced(session, outcome);
-        }
+        open.whenSynced(Outcome.then(answer, report -> answer.succeeded(null)));
     }
 
     @Override
@@ -213,7 +202,7 @@ final class SyncedText extends SharedDocument<RichText> {
 
     @Override
     @Nullable
-    StoredText store() {
+    StoredDocument<C> store() {
         return stored;
     }
 
@@ -238,7 +227,7 @@ final class SyncedText extends SharedDocument<RichText> {
 
     @Override
     boolean hasPendingEdits() {
-        return stored == null ? session.acknowledgedEvents() < value().graph().size() : stored.isDirty();
+        return open.isDirty();
     }
 
     @Override
@@ -248,13 +237,7 @@ final class SyncedText extends SharedDocument<RichText> {
 
     @Override
     boolean revert(boolean redo) {
-        int before = value().graph().size();
-        var unused = redo ? value().redo(undo) : value().undo(undo);
-        if (value().graph().size() == before) {
-            return false;
-        }
-        edited();
-        return true;
+        return step(() -> contents.revert(redo));
     }
 
     @Override
@@ -278,7 +261,7 @@ final class SyncedText extends SharedDocument<RichText> {
         private final Codec<V> codec;
 
         Value(String namespace, Codec<V> codec) {
-            super(SyncedText.this);
+            super(SyncedDocument.this);
             this.namespace = namespace;
             this.codec = codec;
         }

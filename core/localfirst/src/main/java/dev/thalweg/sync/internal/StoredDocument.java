@@ -1,40 +1,36 @@
 package dev.thalweg.sync.internal;
 
 import dev.thalweg.driver.DocumentUrl;
-import dev.thalweg.eventgraph.RichChange;
-import dev.thalweg.eventgraph.RichText;
-import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
-import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
-import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.DocumentLog;
 import dev.thalweg.replication.internal.LogRecord;
 import dev.thalweg.replication.internal.StoredState;
 import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncSession;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that is open in a store on the device: keeps the store, the document and its session in step.
+ * A local-first document that is open in a store on the device: keeps the store, the replica and its link in step.
  *
  * <p>Not thread-safe.
+ *
+ * @param <C> the type of a change
  */
 /*
  * Each opening is a replica with a new name, so no event id is used twice, whatever happens to the store. Therefore
  * events are sent without waiting for the store.
  *
- * All work with the store happens in rounds, one at a time. A round merges what other clients have written, and then
- * writes whatever is due. If another client writes in between, the round is repeated.
+ * All work with the store happens in rounds. A round merges what other clients have written, and then writes whatever
+ * is due.
  */
-public final class StoredText implements DeviceStore.Open {
+public final class StoredDocument<C> implements DeviceStore.Open {
     private static final double RETRY_MILLIS = 2_000;
     /* How long the record that all edits are sent may wait, so that it does not follow every keystroke. */
     private static final double SENT_MILLIS = 1_000;
@@ -47,14 +43,14 @@ public final class StoredText implements DeviceStore.Open {
     private final String key;
     private final boolean adopt;
     private final Timers timers;
-    private final TextDocument document;
+    private final Replica<C> document;
     private final DocumentLog log;
     private final UnassignedText unassigned;
     private final UnsentTexts unsent;
     private final StoredState state = new StoredState();
-    private final List<String> damage = new ArrayList<>();
-    private List<Outcome<Boolean>> waiting = new ArrayList<>();
-    private @Nullable Attached attached;
+    private final StoreReports<C> reports;
+    private final StoreRounds rounds;
+    private @Nullable Link link;
     /* The state in the last record that was read. */
     private @Nullable StoredState lastRead;
     /* How many of the document's first events the store has, and how many the service has according to the store. */
@@ -69,74 +65,78 @@ public final class StoredText implements DeviceStore.Open {
     /* Whether the service has been recognized; and if so, whether its claim to an unassigned text is still open. */
     private boolean accepted;
     private boolean claiming;
-    private boolean busy;
-    private boolean again;
-    private @Nullable Subscription timer;
     private @Nullable Failure failing;
-    /* The failure with which the service rejected the text, until the store has been reset. */
+    /* The failure with which the service rejected the document, until the store has been reset. */
     private @Nullable Failure rejection;
     /* Why no more edits are stored. */
     private @Nullable Failure end;
     private boolean closing;
     private boolean closed;
 
-    /** Receives what happens in the store. */
-    public interface Listener {
+    /**
+     * Receives what happens in the store.
+     *
+     * @param <C> the type of a change
+     */
+    public interface Listener<C> {
         /** Edits that another client has stored were merged. */
-        void changed(RichChange change);
+        void changed(C change);
 
-        /** Something could not be read or written. The text remains usable. */
+        /** Something could not be read or written. The document remains usable. */
         void storeFailed(Failure failure);
 
-        /** The text cannot be used any more, and must be closed. */
+        /** The document cannot be used any more, and must be closed. */
         void ended(Failure failure);
     }
 
-    private record Attached(RichText text, SyncSession<?> session, Listener listener) {}
-
-    private StoredText(DeviceStore store, DocumentUrl url, boolean adopt, Timers timers) {
+    private StoredDocument(DeviceStore store, DocumentUrl url, boolean adopt, Replica<C> document, Timers timers) {
         this.store = store;
         this.adopt = adopt;
+        this.document = document;
         this.timers = timers;
-        name = url.documentId();
+        name = (document.kind() == DocumentKind.TEXT ? "text " : "document ") + url.documentId();
         address = url.endpoint().ordererUrl();
-        key = DeviceStore.key("text", url.endpoint().tenant(), name);
-        document = newReplica(store.ids);
-        log = new DocumentLog(store.journal, DeviceStore.LOG + key, store.ids, this::damaged);
-        unassigned = new UnassignedText(store, url, this::damaged);
-        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key, this::damaged);
+        key = key(document.kind(), url);
+        reports = new StoreReports<>(store.place, timers);
+        rounds = new StoreRounds(timers, new Round());
+        log = new DocumentLog(store.journal, DeviceStore.LOG + key, store.ids, reports::damaged);
+        unassigned = new UnassignedText(store, url, reports::damaged);
+        // All kinds share this stream: a document that was rejected for its kind cannot be opened with that kind again.
+        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key(DocumentKind.TEXT, url), reports::damaged);
     }
 
-    /** Returns an empty text with a new replica name. After damage, all events of a store may have to wait. */
-    public static TextDocument newReplica(Ids ids) {
-        return new TextDocument(replicaName(ids), Integer.MAX_VALUE / 2);
-    }
-
-    /** Returns a new replica name: 80 random bits. */
-    public static String replicaName(Ids ids) {
-        String uuid = ids.uuid();
-        return uuid.substring(0, Math.min(8, uuid.length())) + uuid.substring(Math.max(0, uuid.length() - 12));
+    private static String key(DocumentKind kind, DocumentUrl url) {
+        return DeviceStore.key(kind.label(), url.endpoint().tenant(), url.documentId());
     }
 
     /**
-     * Reads a text, or creates an empty one. Call {@link #attach} next.
+     * Reads a document, if it is stored. Call {@link #attach} next.
      *
-     * @param adopt whether the stored text is sent to the service of the URL even if it belongs to another one
+     * @param adopt whether the stored document is sent to the service of the URL even if it belongs to another one
+     * @param empty receives the events; its name must be new
      */
-    public static void open(DeviceStore store, DocumentUrl url, boolean adopt, Timers timers,
-            Outcome<StoredText> outcome) {
-        StoredText text = new StoredText(store, url, adopt, timers);
-        store.whenIdle(() -> text.unassigned.read(adopt, text::inherit, Outcome.then(outcome,
-                inherited -> text.unsent.read(Outcome.then(outcome,
-                        read -> text.log.read(Outcome.then(outcome, records -> {
-                            text.stored = text.size();
-                            text.take(records);
-                            store.open.add(text);
-                            outcome.succeeded(text);
+    public static <C> void open(DeviceStore store, DocumentUrl url, boolean adopt, Replica<C> empty, Timers timers,
+            Outcome<StoredDocument<C>> outcome) {
+        StoredDocument<C> opened = new StoredDocument<>(store, url, adopt, empty, timers);
+        store.whenIdle(() -> opened.readUnassigned(Outcome.then(outcome,
+                inherited -> opened.unsent.read(Outcome.then(outcome,
+                        read -> opened.log.read(Outcome.then(outcome, records -> {
+                            opened.stored = opened.size();
+                            opened.take(records);
+                            store.open.add(opened);
+                            outcome.succeeded(opened);
                         })))))));
     }
 
-    private void inherit(TextDocument replica) {
+    private void readUnassigned(Outcome<Boolean> outcome) {
+        if (document.kind() == DocumentKind.TEXT) {
+            unassigned.read(adopt, this::inherit, outcome);
+        } else {
+            outcome.succeeded(true);
+        }
+    }
+
+    private void inherit(TextReplica replica) {
         try {
             var unused = document.merge(replica.encode());
         } catch (ProtocolException e) {
@@ -144,33 +144,31 @@ public final class StoredText implements DeviceStore.Open {
         }
     }
 
-    /** Returns the document. */
-    public TextDocument document() {
-        return document;
+    /** Returns the name of the replica. */
+    public String agent() {
+        return document.agent();
     }
 
-    /** Returns whether the text can be shown before the service has responded: it is stored, for this address. */
+    /** Returns whether the document can be shown before the service has responded: it is stored, for this address. */
     public boolean isAvailable() {
         return size() > 0 && check("") == null;
     }
 
     /**
-     * Connects this text with a session that is not started yet. The listener of the session must call
-     * {@link #changed}, {@link #exchanged} and {@link #failed}.
-     *
-     * @param text has the {@link #document}
+     * Connects this document with a link that is not started yet. The listener of the link must call {@link #changed},
+     * {@link #exchanged} and {@link #failed}.
      */
-    public void attach(RichText text, SyncSession<?> session, Listener listener) {
-        attached = new Attached(text, session, listener);
-        session.checkService(this::accept);
-        session.pushUpTo(() -> isWithheld() ? 0 : Integer.MAX_VALUE);
+    public void attach(Link attached, Listener<C> listener) {
+        link = attached;
+        attached.checkService(this::accept);
+        attached.pushUpTo(() -> isWithheld() ? 0 : Integer.MAX_VALUE);
         blocked = document.waiting();
-        damage.forEach(what -> tellFailed(Failure.temporary(0, what)));
-        work();
+        reports.attach(listener);
+        rounds.run();
     }
 
     private int size() {
-        return document.graph().size();
+        return document.size();
     }
 
     @Override
@@ -180,7 +178,7 @@ public final class StoredText implements DeviceStore.Open {
 
     @Override
     public boolean isDirty() {
-        return Math.max(sent, attached == null ? 0 : attached.session.acknowledgedEvents()) < size();
+        return document.hasUnfinishedEdits() || Math.max(sent, link == null ? 0 : document.acknowledged(link)) < size();
     }
 
     /** Returns the failure of the store if there are edits that neither it nor the service has. */
@@ -188,7 +186,7 @@ public final class StoredText implements DeviceStore.Open {
         return isDirty() ? failing : null;
     }
 
-    /** Returns the texts that can never be sent as edits, oldest first. */
+    /** Returns the contents that can never be sent as edits, oldest first. */
     public List<String> unsentTexts() {
         return unsent.all();
     }
@@ -209,7 +207,7 @@ public final class StoredText implements DeviceStore.Open {
             claiming |= !accepted && unassigned.exists();
             accepted = true;
             stateChanged |= state.assign(address, service);
-            timers.schedule(0, this::work);
+            timers.schedule(0, rounds::run);
         }
         return foreign;
     }
@@ -226,7 +224,7 @@ public final class StoredText implements DeviceStore.Open {
         }
         blocked = document.waiting();
         if (failing == null) {
-            work();
+            rounds.run();
         }
     }
 
@@ -236,36 +234,45 @@ public final class StoredText implements DeviceStore.Open {
         if (document.waiting() > 0 && document.waiting() != state.reported) {
             state.reported = document.waiting();
             stateChanged = true;
-            unsent.add(document.waitingText());
-            damaged("edits of " + name + " depend on lost ones; what they inserted is in unsentTexts");
+            unsent.add(document.waitingContents());
+            reports.damaged("edits of the " + name + " depend on lost ones; what they inserted is in unsentTexts");
         }
-        workLater(SENT_MILLIS);
+        rounds.runLater(SENT_MILLIS);
     }
 
-    /** Resets the stored text if the service has rejected it for good, so that it can be opened again. */
+    /** Resets the stored document if the service has rejected it for good, so that it can be opened again. */
     public void failed(Failure failure) {
         boolean rejected = failure.code() == SyncSession.DELETED
                 || (failure.code() == CONFLICT && (accepted || check("") == null));
         if (rejected && !failure.retryable() && end == null && size() > 0) {
             rejection = failure;
-            work();
+            rounds.run();
         }
     }
 
     /** Reads what other clients have stored, and stores all events. Fails if the store does, or is closed. */
     @Override
     public void whenStored(Outcome<Boolean> outcome) {
-        waiting.add(outcome);
-        work();
+        document.whenSettled(new Outcome<>() {
+            @Override
+            public void succeeded(Boolean settled) {
+                rounds.run(outcome);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                rounds.run(DeviceStore.always(() -> outcome.failed(failure)));
+            }
+        });
     }
 
     /** Waits until the service has the edits of all clients of the store, and the store has them unless it fails. */
-    public void whenSynced(SyncSession<?> session, Outcome<SyncClient.SyncReport> outcome) {
-        whenStored(DeviceStore.always(() -> session.whenSynced(new Outcome<>() {
+    public void whenSynced(Link through, Outcome<SyncClient.SyncReport> outcome) {
+        whenStored(DeviceStore.always(() -> OpenDocument.whenSynced(document, through, new Outcome<>() {
             @Override
             public void succeeded(SyncClient.SyncReport report) {
                 if (isWithheld()) {
-                    whenSynced(session, outcome);
+                    whenSynced(through, outcome);
                 } else {
                     whenStored(DeviceStore.always(() -> outcome.succeeded(report)));
                 }
@@ -282,28 +289,24 @@ public final class StoredText implements DeviceStore.Open {
     public void close(Runnable done) {
         closing = true;
         whenStored(DeviceStore.always(() -> {
-            stop(Failure.permanent(0, "the text " + name + " was closed"));
+            stop(Failure.permanent(0, "the " + name + " was closed"));
             done.run();
         }));
-        if (attached != null) {
-            attached.text.host().close();
-        }
+        document.close();
     }
 
     private void stop(Failure why) {
         end = end == null ? why : end;
         closed = true;
         store.open.remove(this);
-        if (timer != null) {
-            timer.cancel();
-        }
+        rounds.stop();
     }
 
     @Override
     public void cleared() {
         stop(DeviceStore.CLEARED);
         failing = null;
-        tellEnded(DeviceStore.CLEARED);
+        reports.ended(DeviceStore.CLEARED);
     }
 
     /** Returns a record with the edits that neither the store nor the service has, or null if there are none. */
@@ -319,7 +322,7 @@ public final class StoredText implements DeviceStore.Open {
             StoredState its = record.state;
             if (its.generation < state.generation
                     || (!its.address.isEmpty() && state.check(its.address, its.service) != null)) {
-                TextDocument other = newReplica(store.ids);
+                Replica<C> other = document.empty();
                 var unused = other.merge(record.contents);
                 setAside(other);
                 return;
@@ -329,89 +332,57 @@ public final class StoredText implements DeviceStore.Open {
             }
             tellChanged(merge(record.contents));
         } catch (ProtocolException e) {
-            damaged("the last edits of a closed page cannot be read: " + e.getMessage());
+            reports.damaged("the last edits of a closed page cannot be read: " + e.getMessage());
         }
     }
 
-    private void setAside(TextDocument text) {
-        unsent.add(text.text());
-        unsent.add(text.waitingText());
-        damaged("edits of " + name + " cannot be sent; the text is in unsentTexts");
+    private void setAside(Replica<?> replica) {
+        unsent.add(replica.contents());
+        unsent.add(replica.waitingContents());
+        reports.damaged("edits of the " + name + " cannot be sent; its contents are in unsentTexts");
     }
 
-    private void workLater(double millis) {
-        if (timer == null && !closed) {
-            timer = timers.schedule(millis, () -> {
-                timer = null;
-                work();
-            });
-        }
-    }
-
-    private void work() {
-        again = busy;
-        if (busy) {
-            return;
-        }
-        busy = true;
-        List<Outcome<Boolean>> round = waiting;
-        waiting = new ArrayList<>();
-        Outcome<Boolean> done = new Outcome<>() {
-            @Override
-            public void succeeded(Boolean written) {
-                failing = closed ? failing : null;
-                finish(round, end);
+    private final class Round implements StoreRounds.Work {
+        @Override
+        public void run(Outcome<Boolean> done) {
+            if (closed) {
+                done.succeeded(true);
+            } else if (end != null) {
+                unsent.write(done);
+            } else {
+                log.read(Outcome.then(done, records -> {
+                    Runnable rest = () -> {
+                        take(records);
+                        unsent.write(Outcome.then(done, written -> write(done)));
+                    };
+                    if (link == null || records.isEmpty()) {
+                        rest.run();
+                    } else {
+                        document.whenMerging(rest);
+                    }
+                }));
             }
+        }
 
-            @Override
-            public void failed(Failure failure) {
-                if (failure.code() == Journal.STALE) {
-                    waiting.addAll(round);
-                    busy = false;
-                    work();
-                } else {
-                    finish(round, notStored(failure));
-                }
+        @Override
+        public @Nullable Failure finish(@Nullable Failure failure) {
+            if (failure != null) {
+                return notStored(failure);
             }
-        };
-        if (closed) {
-            done.succeeded(true);
-        } else if (end != null) {
-            unsent.write(done);
-        } else {
-            log.read(Outcome.then(done, records -> {
-                Runnable rest = () -> {
-                    take(records);
-                    unsent.write(Outcome.then(done, written -> write(done)));
-                };
-                if (attached == null || records.isEmpty()) {
-                    rest.run();
-                } else {
-                    attached.text.host().merge(rest);
-                }
-            }));
-        }
-    }
-
-    private void finish(List<Outcome<Boolean>> round, @Nullable Failure failure) {
-        for (Outcome<Boolean> outcome : round) {
-            guarded(failure == null ? () -> outcome.succeeded(true) : () -> outcome.failed(failure));
-        }
-        busy = false;
-        if (again) {
-            work();
+            failing = closed ? failing : null;
+            return end;
         }
     }
 
     private Failure notStored(Failure cause) {
         boolean first = failing == null;
         Failure failure = Failure.temporary(0,
-                "the text " + name + " cannot be stored in " + store.place + ": " + cause.message());
+                "the " + name + " cannot be stored in " + store.place + ": " + cause.message());
         failing = failure;
         stateChanged = true;
-        workLater(RETRY_MILLIS);
+        rounds.runLater(RETRY_MILLIS);
         if (first && !closed && (!closing || stored < size())) {
-            tellFailed(failure);
+            reports.failed(failure);
             send();
         }
         return failure;
@@ -431,19 +402,19 @@ public final class StoredText implements DeviceStore.Open {
         if (last != null && !last.unsent && stored == size() && !unassigned.exists()) {
             sent = stored;
         }
-        stateChanged |= log.needsCompaction() && attached == null;
+        stateChanged |= log.needsCompaction() && link == null;
     }
 
     private void take(byte[] events) {
         stored = Arrays.equals(events, attempt) ? Math.max(stored, attemptSize) : stored;
         // Waiting events that become ready are not necessarily in the store, unless it is being opened.
-        boolean complete = stored == size() && (document.waiting() == 0 || attached == null);
+        boolean complete = stored == size() && (document.waiting() == 0 || link == null);
         try {
-            RichChange change = merge(events);
+            C change = merge(events);
             stored = complete ? size() : stored;
             tellChanged(change);
         } catch (ProtocolException e) {
-            damaged("a record of " + name + " cannot be read: " + e.getMessage());
+            reports.damaged("a record of the " + name + " cannot be read: " + e.getMessage());
         }
     }
 
@@ -452,9 +423,9 @@ public final class StoredText implements DeviceStore.Open {
         StoredState before = lastRead;
         lastRead = read;
         Failure other = null;
-        if (read.generation > state.generation && attached != null) {
+        if (read.generation > state.generation && link != null) {
             other = Failure.permanent(read.status,
-                    "the service has rejected the stored text " + name + " in another session; open it again");
+                    "the service has rejected the stored " + name + " in another session; open it again");
         } else if (accepted && (before == null || !before.address.equals(read.address))) {
             other = read.check(address, state.service);
         }
@@ -463,7 +434,7 @@ public final class StoredText implements DeviceStore.Open {
             if (isDirty()) {
                 setAside(document);
             }
-            tellEnded(other);
+            reports.ended(other);
             return false;
         }
         if (!accepted && !read.address.isEmpty()) {
@@ -477,13 +448,9 @@ public final class StoredText implements DeviceStore.Open {
     }
 
     /* Returns null if there are no new events. */
-    private @Nullable RichChange merge(byte[] events) throws ProtocolException {
+    private @Nullable C merge(byte[] events) throws ProtocolException {
         int before = size();
-        if (attached == null) {
-            var unused = document.merge(events);
-            return null;
-        }
-        RichChange change = attached.text.merge(events).change();
+        C change = document.merge(events);
         return size() > before ? change : null;
     }
 
@@ -499,7 +466,7 @@ public final class StoredText implements DeviceStore.Open {
                 if (foreign != null) {
                     // The store keeps the edits of this opening, but not the text that they depend on.
                     accepted = false;
-                    tellEnded(foreign);
+                    reports.ended(foreign);
                 } else {
                     stored = 0;
                 }
@@ -536,7 +503,7 @@ public final class StoredText implements DeviceStore.Open {
             public void succeeded(Boolean appended) {
                 stored = size;
                 attempt = NOTHING;
-                store.written(StoredText.this);
+                store.written(StoredDocument.this);
                 // A snapshot would copy an unassigned text to a tenant that may not own it.
                 if (log.needsCompaction() && !unassigned.exists() && !closed && size == size()) {
                     log.compact(state, document.encode(), DeviceStore.always(() -> done.succeeded(true)));
@@ -553,7 +520,7 @@ public final class StoredText implements DeviceStore.Open {
         });
     }
 
-    /* The text of a deleted document is kept only if it has edits that the service never got. */
+    /* The contents of a deleted document are kept only if it has edits that the service never got. */
     private void reset(Failure rejected, Outcome<Boolean> done) {
         if (rejected.code() == CONFLICT || isDirty() || document.waiting() > state.reported) {
             setAside(document);
@@ -565,55 +532,21 @@ public final class StoredText implements DeviceStore.Open {
                 deleted -> log.restart(next, Outcome.then(done, restarted -> {
                     end = rejected;
                     store.written(this);
-                    tellEnded(rejected);
+                    reports.ended(rejected);
                     done.succeeded(true);
                 }))))));
     }
 
     private void send() {
-        if (attached != null && end == null && isDirty()) {
-            attached.session.send();
+        if (link != null && end == null && isDirty()) {
+            link.send();
         }
     }
 
-    private void damaged(String what) {
-        String message = store.place + ": " + what;
-        if (!damage.contains(message)) {
-            damage.add(message);
-            tellFailed(Failure.temporary(0, message));
-        }
-    }
-
-    private void tellFailed(Failure failure) {
-        Attached to = attached;
-        if (to != null) {
-            guarded(() -> to.listener.storeFailed(failure));
-        }
-    }
-
-    private void tellChanged(@Nullable RichChange change) {
-        Attached to = attached;
-        if (to != null && change != null) {
-            guarded(() -> to.listener.changed(change));
+    private void tellChanged(@Nullable C change) {
+        if (link != null && change != null) {
+            reports.changed(change);
             send();
-        }
-    }
-
-    private void tellEnded(Failure failure) {
-        Attached to = attached;
-        if (to != null) {
-            guarded(() -> to.listener.ended(failure));
-        }
-    }
-
-    /* An exception of the application is reported by the platform, and must not end the round. */
-    private void guarded(Runnable call) {
-        try {
-            call.run();
-        } catch (RuntimeException e) {
-            timers.schedule(0, () -> {
-                throw e;
-            });
         }
     }
 }

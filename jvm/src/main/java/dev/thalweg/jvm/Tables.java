@@ -1,0 +1,38 @@
+package dev.thalweg.jvm;
+
+import dev.thalweg.eventgraph.RowChange;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.schema.Codec;
+import dev.thalweg.sync.internal.TableEditor;
+import java.util.List;
+
+/**
+ * The tables of a local-first document, see {@link ThalwegClient#openTables(String)}. They merge like a
+ * {@link dev.thalweg.eventgraph.TableDocument}. Use them only inside the methods of their {@link SharedDocument}.
+ */
+public final class Tables {
+    private final TableEditor editor;
+
+    Tables(TableEditor editor) {
+        this.editor = editor;
+    }
+
+    /**
+     * Returns a table, which is empty if nothing was written to it.
+     *
+     * @param codec converts a row to and from a JSON object, whose members are the columns
+     */
+    public <R> TypedTable<R> table(String name, Codec<R> codec) {
+        return new TypedTable<>(editor, name, codec);
+    }
+
+    /** Returns the names of all tables that were ever written to, sorted. */
+    public List<String> names() {
+        return editor.document().tables();
+    }
+
+    /** Adds a listener for the changes of all tables. Cancel the subscription on the client's thread. */
+    public Subscription subscribe(ChangeListener<RowChange> listener) {
+        return editor.subscribe(listener::changed);
+    }
+}
