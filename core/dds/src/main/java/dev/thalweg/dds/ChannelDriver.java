@@ -76,4 +76,15 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     static void restart(SharedObject<?, ?> object) {
         object.kernel().restart();
     }
+
+    /**
+     * Submits an operation that an earlier client has stored, see {@link Kernel#restore}. Listeners and observers are
+     * not notified.
+     *
+     * @return false if the operation cannot be restored
+     * @throws ProtocolException if the operation is invalid
+     */
+    static boolean restore(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+        return object.submitStored(contents);
+    }
 }

@@ -50,6 +50,22 @@ public interface Kernel<O extends ChannelOperation, E extends ChannelEvent> {
     @Nullable
     O resubmit(O operation);
 
+    /**
+     * Decodes an operation that was pending in an earlier client, which stored it. The state is the one in which the
+     * operation was made or last resubmitted, but the replica has another id. The result is passed to {@link #local}.
+     * It is resubmitted before this client sends it, and acknowledged if the earlier client has sent the same JSON.
+     *
+     * <p>By default, operations are restored if they are {@linkplain ChannelOperation#repeatable repeatable}.
+     *
+     * @param reference the reference sequence number that the operation had
+     * @return null if the operation cannot be restored, for example because its author waited for a result
+     * @throws ProtocolException if the operation is invalid
+     */
+    default @Nullable O restore(JsonValue contents, int reference) throws ProtocolException {
+        O operation = read(contents);
+        return operation.repeatable(false) ? operation : null;
+    }
+
     /** Returns the summary of the sequenced state. Pending operations are not included. */
     SummaryNode.Tree summarize();
 

@@ -55,6 +55,15 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return this;
     }
 
+    final boolean submitStored(JsonValue contents) throws ProtocolException {
+        O operation = kernel.restore(contents, reference());
+        if (operation != null) {
+            kernel.local(operation);
+            requireHost().submit(operation.toJson(), operation);
+        }
+        return operation != null;
+    }
+
     final Kernel<O, E> kernel() {
         return kernel;
     }

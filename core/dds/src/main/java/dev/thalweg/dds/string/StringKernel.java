@@ -62,6 +62,14 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
     }
 
     @Override
+    public StringOperation restore(JsonValue contents, int reference) throws ProtocolException {
+        StringOperation operation = read(contents);
+        operation.reference = reference;
+        operation.stored = contents;
+        return operation;
+    }
+
+    @Override
     public List<StringEvent> detached(StringOperation operation) {
         int now = sequence.positions().sequenceNumber();
         apply(operation);
@@ -196,6 +204,7 @@ final class StringKernel implements Kernel<StringOperation, StringEvent> {
         if (operation.deferred) {
             return operation;
         }
+        operation.stored = null;
         operation.reference = reference.getAsInt();
         operation.edits = new ArrayList<>();
         for (Stamp stamp : operation.stamps) {

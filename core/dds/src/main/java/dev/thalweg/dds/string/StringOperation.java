@@ -24,6 +24,8 @@ public final class StringOperation implements ChannelOperation {
     /** The stamps of a local operation once it has been applied. */
     List<Stamp> stamps = List.of();
     int reference;
+    /** The JSON of a restored operation until it is resubmitted. */
+    @Nullable JsonValue stored;
     /** Whether an empty group is sent for now; see {@link SharedString#send}. */
     boolean deferred;
     /** Whether it has passed the checks of the container. */
@@ -38,6 +40,9 @@ public final class StringOperation implements ChannelOperation {
 
     @Override
     public JsonValue toJson() {
+        if (stored != null) {
+            return stored;
+        }
         if (deferred) {
             // Readers ignore the extra member. It subjects the edits to the container's limits of size and depth.
             return ((JsonObject) StringCodec.write(List.of())).with("deferred", encode());
