@@ -47,6 +47,7 @@ public final class Sequencer {
     private final SequencerLimits limits;
     private final Map<String, Writer> writers = new LinkedHashMap<>();
     private final References references = new References();
+    private final BatchIds batches = new BatchIds();
     private int sequenceNumber;
     private int announced;
 
@@ -155,6 +156,18 @@ public final class Sequencer {
             return new Ticket.Refused(nack);
         }
         int reference = message.referenceSequenceNumber() == -1 ? sequenceNumber : message.referenceSequenceNumber();
+        String batchId = BatchIds.of(message.metadata());
+        if (batchId != null) {
+            // Stricter than Fluid's service. Every client that reads a duplicate closes its document.
+            int before = batches.sequencedAt(batchId);
+            if (before > reference) {
+                return new Ticket.Refused(new Nack(before, 409, Nack.Type.BAD_REQUEST, "The batch was sequenced at "
+                        + before + ", after refseq " + reference, 0, message));
+            }
+            if (message.type() == MessageType.OP) {
+                batches.add(batchId, sequenceNumber + 1, minimumSequenceNumber());
+            }
+        }
         writer.clientSequenceNumber = expected;
         references.change(writer, reference);
         if (message.type() == MessageType.NOOP && !asksForAnswer(message)) {
