@@ -531,6 +531,10 @@ export type SyncClientMessage =
       renews?: boolean;
       /** Whether it wants heartbeats. */
       heartbeat?: boolean;
+      /** The latest version of binary messages that it knows. */
+      binary?: number;
+      /** With binary: its first request. */
+      pull?: PullRequest;
     }
   | {
       type: "ephemeral_update";
@@ -580,6 +584,24 @@ export type SyncServerMessage =
       now: number;
       /** The size of the next message. */
       bytes?: number;
+    };
+
+/** A text message that only connections with binary messages have. */
+export type SyncBinaryText =
+  | {
+      type: "welcome";
+      /** The version of the binary messages. */
+      binary: number;
+      /** Whether the replica may send events. */
+      writes: boolean;
+      /** The service's clock in milliseconds since 1970. */
+      now: number;
+    }
+  | {
+      type: "ping";
+    }
+  | {
+      type: "pong";
     };
 
 /** Consecutive events of one replica. */

@@ -1,9 +1,11 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.bytes.Percent;
+import dev.thalweg.driver.Tokens;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -148,7 +150,7 @@ final class SessionConnection {
                 if (number == connections) {
                     renewed = rejected != null;
                     joinedAt = Double.NaN;
-                    socket = new SessionSocket(platform, url, new Connected(token));
+                    socket = new SessionSocket(platform, url + route(token), new Connected(token));
                 }
             }
 
@@ -165,6 +167,15 @@ final class SessionConnection {
                 }
             }
         });
+    }
+
+    /* Names the document, because some platforms choose its server before they read the first message. */
+    private static String route(String token) {
+        JsonObject claims = Tokens.claims(token);
+        return claims != null && claims.get("tenantId") instanceof JsonString tenant
+                && claims.get("documentId") instanceof JsonString document
+                        ? "&tenant=" + Percent.encode(tenant.value()) + "&document=" + Percent.encode(document.value())
+                        : "";
     }
 
     /** Closes the connection and schedules a new one. */

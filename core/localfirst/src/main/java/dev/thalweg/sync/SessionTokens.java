@@ -74,7 +74,7 @@ final class SessionTokens {
     /** Records what the server has said about a token. */
     void permits(String token, boolean edits) {
         if (token.equals(last)) {
-            writes = edits;
+            writes = edits && allowsEdits(token);
         }
     }
 

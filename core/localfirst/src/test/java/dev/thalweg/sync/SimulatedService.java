@@ -241,7 +241,7 @@ final class SimulatedService {
 
         Line(String url, Listener listener) {
             this.listener = listener;
-            peer = url.substring(url.indexOf('=') + 1);
+            peer = url.replaceFirst(".*peer_id=([^&]*).*", "$1");
             lines.add(this);
             after(LATENCY, () -> {
                 if (!lost && !over) {

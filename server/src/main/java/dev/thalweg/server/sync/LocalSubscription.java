@@ -1,45 +1,56 @@
 package dev.thalweg.server.sync;
 
-import dev.thalweg.eventgraph.DocumentKind;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.sync.HubMember;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A subscription to a document of this process. The fields are used in the document's queue only. */
-final class LocalSubscription implements SyncSubscription {
+final class LocalSubscription implements SyncSubscription, HubConnection.Client {
     private final SyncService service;
     private final DocumentKey key;
     private final SyncHub.Listener listener;
-    private @Nullable HubMember member;
+    private final Consumer<byte[]> frames;
+    private @Nullable HubConnection connection;
     private boolean left;
 
-    LocalSubscription(SyncService service, DocumentKey key, SyncHub.Listener listener) {
+    /** @param frames receives the binary messages */
+    LocalSubscription(SyncService service, DocumentKey key, SyncHub.Listener listener, Consumer<byte[]> frames) {
         this.service = service;
         this.key = key;
         this.listener = listener;
+        this.frames = frames;
     }
 
-    void join(String peer, @Nullable DocumentKind kind) {
+    void join(SocketJoin join, String serviceId) {
         service.use(key, hub -> {
             if (!left) {
-                member = hub.join(peer, kind, listener);
+                connection = hub.connect(join, serviceId, this, (double) System.currentTimeMillis());
             }
-        }, failure -> listener.closed(Failure.temporary(failure.code(), failure.message())));
+        }, this::notJoined);
+    }
+
+    void notJoined(Failure failure) {
+        listener.closed(Failure.temporary(failure.code(), failure.message()));
     }
 
     @Override
     public void received(String text, double now) {
         service.execute(key, () -> {
-            if (member == null) {
-                return;
+            if (connection != null) {
+                connection.received(text, now);
             }
-            try {
-                member.received(text, now);
-            } catch (ProtocolException e) {
-                listener.closed(Failure.permanent(400, String.valueOf(e.getMessage())));
+        });
+    }
+
+    @Override
+    public void received(HubConnection.Request request) {
+        service.execute(key, () -> {
+            if (connection != null) {
+                connection.received(request);
             }
         });
     }
@@ -53,11 +64,33 @@ final class LocalSubscription implements SyncSubscription {
     public void leave() {
         service.execute(key, () -> {
             left = true;
-            if (member != null) {
-                member.leave();
+            if (connection != null) {
+                connection.leave();
                 // Timers refer to this object for some seconds, but the document can be unloaded immediately.
-                member = null;
+                connection = null;
             }
         });
+    }
+
+    @Override
+    public void told(String text) {
+        listener.told(text);
+    }
+
+    @Override
+    public void told(byte[] frame) {
+        frames.accept(frame);
+    }
+
+    @Override
+    public void whenRead(Runnable push) {
+        if (!service.delayIfSlow(key, () -> service.execute(key, push))) {
+            push.run();
+        }
+    }
+
+    @Override
+    public void closed(Failure why) {
+        listener.closed(why);
     }
 }

@@ -5,6 +5,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -29,4 +31,14 @@ public interface SyncHost {
      * @param listener receives the messages, on any thread but in order
      */
     SyncSubscription join(DocumentKey key, String peer, @Nullable DocumentKind kind, SyncHub.Listener listener);
+
+    /**
+     * Subscribes a client that may have asked for binary messages. For Thalweg's own use. By default, the client gets
+     * JSON.
+     *
+     * @param client receives the messages, on any thread but in order
+     */
+    default SyncSubscription connect(DocumentKey key, SocketJoin join, HubConnection.Client client) {
+        return join(key, join.peer(), join.kind(), client);
+    }
 }

@@ -13,7 +13,9 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.HubSettings;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncLimits;
+import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.ServiceId;
+import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -167,14 +169,15 @@ public final class SyncService implements SyncHost {
 
     /** Runs a task as soon as no client of a document is slow; immediately if none is. */
     public void whenRead(DocumentKey key, Runnable task) {
-        synchronized (this) {
-            OpenDocument document = used.get(key);
-            if (document != null && document.slowListeners > 0) {
-                document.delayed.add(task);
-                return;
-            }
+        if (!delayIfSlow(key, task)) {
+            task.run();
         }
-        task.run();
+    }
+
+    /** Returns false if no client of a document is slow. Otherwise a task will run as soon as none is. */
+    synchronized boolean delayIfSlow(DocumentKey key, Runnable task) {
+        OpenDocument document = used.get(key);
+        return document != null && document.slowListeners > 0 && document.delayed.add(task);
     }
 
     private void submit(DocumentKey key, Consumer<OpenDocument> task) {
@@ -342,8 +345,28 @@ public final class SyncService implements SyncHost {
 
     @Override
     public SyncSubscription join(DocumentKey key, String peer, @Nullable DocumentKind kind, SyncHub.Listener listener) {
-        LocalSubscription subscription = new LocalSubscription(this, key, listener);
-        subscription.join(peer, kind);
+        LocalSubscription subscription = new LocalSubscription(this, key, listener, frame -> {});
+        subscription.join(new SocketJoin(peer, kind, false, false, null), "");
+        return subscription;
+    }
+
+    @Override
+    public SyncSubscription connect(DocumentKey key, SocketJoin join, HubConnection.Client client) {
+        if (!join.binary()) {
+            return join(key, join.peer(), join.kind(), client);
+        }
+        LocalSubscription subscription = new LocalSubscription(this, key, client, client::told);
+        id.get(new Outcome<>() {
+            @Override
+            public void succeeded(String service) {
+                subscription.join(join, service);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                subscription.notJoined(failure);
+            }
+        });
         return subscription;
     }
 

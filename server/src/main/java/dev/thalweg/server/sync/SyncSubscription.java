@@ -1,5 +1,7 @@
 package dev.thalweg.server.sync;
 
+import dev.thalweg.sync.internal.HubConnection;
+
 /** The subscription of a client to a local-first document. The calls of one thread are handled in order. */
 public interface SyncSubscription {
     /**
@@ -8,6 +10,9 @@ public interface SyncSubscription {
      * @param now milliseconds since 1970
      */
     void received(String text, double now);
+
+    /** Handles a binary message, which a client sends only if {@link SyncHost#connect} has agreed to them. */
+    default void received(HubConnection.Request request) {}
 
     /** Called when the client starts or stops reading more slowly than others write. */
     void slow(boolean begun);

@@ -12,6 +12,8 @@ import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
 import dev.thalweg.server.sync.SyncSubscription;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,8 +60,28 @@ final class ClusterSync implements SyncHost {
 
     @Override
     public SyncSubscription join(DocumentKey key, String peer, @Nullable DocumentKind kind, SyncHub.Listener listener) {
-        SyncCall.Subscription subscription = new SyncCall.Subscription(key, numbers.incrementAndGet(), peer, kind,
-                listener, calls::remove);
+        return connect(key, new SocketJoin(peer, kind, false, false, null), new HubConnection.Client() {
+            @Override
+            public void told(String text) {
+                listener.told(text);
+            }
+
+            @Override
+            public void told(byte[] frame) {
+                throw new IllegalStateException("a binary message for a client that has not asked for them");
+            }
+
+            @Override
+            public void closed(Failure why) {
+                listener.closed(why);
+            }
+        });
+    }
+
+    @Override
+    public SyncSubscription connect(DocumentKey key, SocketJoin join, HubConnection.Client client) {
+        SyncCall.Subscription subscription = new SyncCall.Subscription(key, numbers.incrementAndGet(), join, client,
+                calls::remove);
         start(subscription);
         return subscription;
     }
@@ -157,6 +179,10 @@ final class ClusterSync implements SyncHost {
                 }
             }
             case SyncMessage.Failed failed -> {
+                if (calls.get(failed.call()) instanceof SyncCall.Subscription subscription
+                        && subscription.fallBack(cluster.link(node), failed.failure())) {
+                    return;
+                }
                 SyncCall call = calls.remove(failed.call());
                 if (call != null) {
                     call.failed(failed.failure());
@@ -167,6 +193,19 @@ final class ClusterSync implements SyncHost {
                     subscription.told(told.text());
                 } else {
                     cluster.link(node).send(new SyncMessage.Left(told.call()));
+                }
+            }
+            case SyncMessage.ToldBytes told -> {
+                if (calls.get(told.call()) instanceof SyncCall.Subscription subscription) {
+                    subscription.told(told.frame());
+                } else {
+                    cluster.link(node).send(new SyncMessage.Left(told.call()));
+                }
+            }
+            case SyncMessage.SaidBytes said -> {
+                SyncSubscription subscription = remote.get(new RemoteId(node, said.call()));
+                if (subscription != null) {
+                    subscription.received(said.request());
                 }
             }
             case SyncMessage.Asked asked -> asked(cluster.link(node), asked);
@@ -224,14 +263,20 @@ final class ClusterSync implements SyncHost {
         }
         RemoteId id = new RemoteId(node, joined.call());
         String label = joined.kind();
-        DocumentKind kind;
+        SocketJoin join;
         try {
-            kind = label == null ? null : DocumentKind.read(label);
+            join = label != null && label.startsWith("{") ? SocketJoin.of(JsonValue.parse(label))
+                    : new SocketJoin(joined.peer(), label == null ? null : DocumentKind.read(label), false, false, null);
         } catch (ProtocolException e) {
             link.send(new SyncMessage.Failed(joined.call(), Failure.permanent(400, String.valueOf(e.getMessage()))));
             return;
         }
-        remote.put(id, local.join(joined.document(), joined.peer(), kind, new SyncHub.Listener() {
+        remote.put(id, local.connect(joined.document(), join, new HubConnection.Client() {
+            @Override
+            public void told(byte[] frame) {
+                link.send(new SyncMessage.ToldBytes(joined.call(), frame));
+            }
+
             @Override
             public void told(String text) {
                 link.send(new SyncMessage.Told(joined.call(), text));

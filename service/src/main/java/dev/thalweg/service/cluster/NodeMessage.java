@@ -6,7 +6,8 @@ import dev.thalweg.json.ProtocolException;
 /*
  * During an upgrade, nodes of two successive releases exchange messages. So a change of the format needs two releases: the
  * first one reads the old and the new format and still writes the old one, and the second one writes the new format. New
- * types and additional fields are changes, too. The beginning of a connection, in NodeSockets, never changes, nor do the
+ * types and additional fields are changes, too, unless they are sent only to a node that has shown that it knows them.
+ * The beginning of a connection, in NodeSockets, never changes, nor do the
  * version and the document with which a request begins, in Arrival.
  */
 sealed interface NodeMessage permits RelayMessage, SyncMessage {

@@ -10,7 +10,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncSubscription;
-import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -107,40 +108,63 @@ abstract sealed class SyncCall {
 
     /** The subscription of a WebSocket. */
     static final class Subscription extends SyncCall implements SyncSubscription {
-        private final String peer;
-        private final @Nullable DocumentKind kind;
-        private final SyncHub.Listener listener;
+        private final SocketJoin join;
+        private final HubConnection.Client client;
         private final LongConsumer ended;
         private @Nullable SyncSubscription target;
         private boolean left;
+        /* Whether another node was asked for binary messages and has not responded yet. */
+        private boolean asking;
 
         /** @param ended receives the number when the client has left */
-        Subscription(DocumentKey document, long number, String peer, @Nullable DocumentKind kind,
-                SyncHub.Listener listener, LongConsumer ended) {
+        Subscription(DocumentKey document, long number, SocketJoin join, HubConnection.Client client,
+                LongConsumer ended) {
             super(document, number);
-            this.peer = peer;
-            this.kind = kind;
-            this.listener = listener;
+            this.join = join;
+            this.client = client;
             this.ended = ended;
         }
 
         @Override
         synchronized void start(SyncHost local) {
             if (!left) {
-                target = local.join(document, peer, kind, listener);
+                target = local.connect(document, join, client);
             }
         }
 
         @Override
-        synchronized void start(NodeLink link) {
+        void start(NodeLink link) {
+            start(link, join.binary());
+        }
+
+        /** Subscribes again without binary messages if the owner has rejected them. Returns whether it has. */
+        synchronized boolean fallBack(NodeLink link, Failure failure) {
+            boolean rejected = asking && failure.code() == 400;
+            if (rejected) {
+                start(link, false);
+            }
+            return rejected;
+        }
+
+        private synchronized void start(NodeLink link, boolean binary) {
             if (left) {
                 return;
             }
-            link.send(new SyncMessage.Joined(number, document, peer, kind == null ? null : kind.label()));
+            asking = binary;
+            DocumentKind kind = join.kind();
+            JsonObject pull = join.pull();
+            link.send(new SyncMessage.Joined(number, document, join.peer(),
+                    binary ? (pull == null ? join.toJson() : join.toJson().with("pull", pull)).toJson()
+                            : kind == null ? null : kind.label()));
             target = new SyncSubscription() {
                 @Override
                 public void received(String text, double now) {
                     link.send(new SyncMessage.Said(number, text, (long) now));
+                }
+
+                @Override
+                public void received(HubConnection.Request request) {
+                    link.send(new SyncMessage.SaidBytes(number, request));
                 }
 
                 @Override
@@ -156,18 +180,32 @@ abstract sealed class SyncCall {
         }
 
         void told(String text) {
-            listener.told(text);
+            synchronized (this) {
+                asking = false;
+            }
+            client.told(text);
+        }
+
+        void told(byte[] frame) {
+            client.told(frame);
         }
 
         @Override
         void failed(Failure failure) {
-            listener.closed(failure);
+            client.closed(failure);
         }
 
         @Override
         public synchronized void received(String text, double now) {
             if (target != null) {
                 target.received(text, now);
+            }
+        }
+
+        @Override
+        public synchronized void received(HubConnection.Request request) {
+            if (target != null) {
+                target.received(request);
             }
         }
 

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Used on the thread of the hub.
  */
 public interface HubConnection {
+    /** The beginning of the text with which a hub agrees to binary messages. */
+    String WELCOME = "{\"type\":\"welcome\"";
     /** The text with which a client checks a connection that has no heartbeats. */
     String PING = "{\"type\":\"ping\"}";
     /** The response to {@link #PING}. */

@@ -1,6 +1,5 @@
 package dev.thalweg.server.http.internal.socket;
 
-import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -17,8 +16,9 @@ import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncSubscription;
 import dev.thalweg.sync.Heartbeat;
 import dev.thalweg.sync.HubMessages;
-import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncSession;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncRequests;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.function.LongSupplier;
@@ -26,14 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket at {@code /ws?peer_id=…}. Its first message, {@code {"type":"join","token","kind"}}, subscribes to a
- * document. Used on its loop.
+ * document. This class checks tokens and rates; {@link HubConnection} handles the other messages. Used on its loop.
  */
 public final class SyncSocket {
     private static final short TOO_MUCH = 1008;
-    private static final short UNSUPPORTED = 1003;
     private static final short BROKEN = 1007;
     private static final short TRY_AGAIN_LATER = 1013;
-    private static final int INVALID = 400;
 
     private final SocketContext context;
     private final SyncHost host;
@@ -50,6 +48,8 @@ public final class SyncSocket {
     private @Nullable SyncHeartbeat heartbeat;
     private @Nullable SyncSubscription subscription;
     private boolean slow;
+    /* Whether the document has agreed to binary messages. */
+    private boolean binary;
 
     public SyncSocket(SocketContext context, SyncHost host, LongSupplier clock, ServerWebSocket socket, String name) {
         this.context = context;
@@ -61,20 +61,12 @@ public final class SyncSocket {
                 context.budgets().limits().getInt(Limit.SLOW_READER_TIME), context.fatal(), this::end);
         bucket = new TokenBucket(limits.messagesPerSecond(), limits.messageBurst(), now());
         connection = Connection.of(socket);
-        connection.expectNothing();
-        connection.onEviction(() -> peer.close(TRY_AGAIN_LATER, "Too many connections without a token"));
-        socket.textMessageHandler(this::received);
-        socket.binaryMessageHandler(bytes -> peer.close(TOO_MUCH, "Binary frames are not supported"));
-        socket.exceptionHandler(failure -> {
-            context.fatal().check(failure);
-            peer.close(TOO_MUCH, String.valueOf(failure.getMessage()));
-        });
         context.open().incrementAndGet();
         context.listeners().add(this);
-        socket.closeHandler(nothing -> {
+        SocketPeer.receive(socket, peer, context.fatal(), this::received, this::received, () -> {
             context.listeners().remove(this);
             context.open().decrementAndGet();
-            peer.loop().execute(this::end);
+            end();
         });
         String invalid = SyncRequests.peerRefusal(name);
         if (invalid != null) {
@@ -100,15 +92,37 @@ public final class SyncSocket {
         return (double) clock.getAsLong();
     }
 
-    private void received(String text) {
-        if (closed) {
-            return;
-        }
-        if (!bucket.take(1, now())) {
+    /* Returns whether a message is to be handled. */
+    private boolean admit() {
+        if (!closed && !bucket.take(1, now())) {
             peer.close(TOO_MUCH,
                     "Too many messages: the limit is " + context.limits().messagesPerSecond() + " per second");
-        } else if (!joining) {
+            return false;
+        }
+        return !closed;
+    }
+
+    private void received(byte[] frame) {
+        if (!admit()) {
+            return;
+        }
+        if (!binary || tenant == null || subscription == null) {
+            peer.close(TOO_MUCH, "Binary frames are not supported before a message of type welcome");
+            return;
+        }
+        double wait = context.budgets().rates().take(tenant, 1);
+        subscription.received(new HubConnection.Request(frame,
+                wait > 0 ? new Failure(429, context.budgets().rates().reason(tenant), true, 1000 * wait) : null));
+    }
+
+    private void received(String text) {
+        if (!admit()) {
+            return;
+        }
+        if (!joining) {
             join(text);
+        } else if (binary && text.equals(HubConnection.PING)) {
+            peer.send(HubConnection.PONG);
         } else if (lifetime != null && lifetime.renewing() && renew(lifetime, text)) {
             // It was the response to the request for a new token.
         } else if (!writes) {
@@ -122,10 +136,12 @@ public final class SyncSocket {
 
     private void join(String text) {
         HubMessages.Join join;
+        SocketJoin wanted;
         boolean renews;
         try {
             JsonValue message = JsonValue.parse(text);
             join = HubMessages.readJoin(message);
+            wanted = SocketJoin.read(name, message, false);
             renews = HubMessages.renews(message);
             heartbeat = new SyncHeartbeat(peer, clock, Heartbeat.isAskedFor(message));
         } catch (ProtocolException e) {
@@ -136,17 +152,21 @@ public final class SyncSocket {
         switch (context.tokens().forAny(join.token())) {
             case Access.Denied denied -> peer.close(SyncSession.closingCode(denied.code(), denied.canRetry()),
                     denied.message());
-            case Access.Granted granted -> join(granted.claims(), join.token(), join.kind(), renews);
+            case Access.Granted granted -> join(granted.claims(), join.token(), wanted, renews);
         }
     }
 
-    private void join(TokenClaims claims, @Nullable String token, @Nullable DocumentKind kind, boolean renews) {
+    private void join(TokenClaims claims, @Nullable String token, SocketJoin wanted, boolean renews) {
         Failure refusal = SyncRequests.refusal(claims, false);
         if (refusal != null) {
             peer.close(SyncRequests.closeCode(refusal), refusal.message());
             return;
         }
         DocumentKey key = new DocumentKey(claims.tenantId(), claims.documentId());
+        if (wanted.pull() != null && context.budgets().rates().take(claims.tenantId(), 1) > 0) {
+            peer.close(TRY_AGAIN_LATER, context.budgets().rates().reason(claims.tenantId()));
+            return;
+        }
         if (!context.enter(claims.tenantId())) {
             peer.close(TRY_AGAIN_LATER, context.full(claims.tenantId()));
             return;
@@ -163,16 +183,24 @@ public final class SyncSocket {
             peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
             end();
         });
-        SyncSubscription joined = host.join(key, name, kind, new SyncHub.Listener() {
+        SyncSubscription joined = host.connect(key, wanted.withWrites(writes), new HubConnection.Client() {
             @Override
             public void told(String text) {
                 Frame frame = SharedFrames.of(text);
-                peer.loop().execute(() -> send(frame));
+                peer.loop().execute(() -> {
+                    binary = binary || text.startsWith(HubConnection.WELCOME);
+                    send(frame);
+                });
+            }
+
+            @Override
+            public void told(byte[] frame) {
+                peer.loop().execute(() -> send(Frame.binary(frame)));
             }
 
             @Override
             public void closed(Failure why) {
-                close(why.retryable() ? TRY_AGAIN_LATER : why.code() == INVALID ? BROKEN : UNSUPPORTED, why.message());
+                close(HubConnection.closeCode(why), why.message());
             }
         });
         subscription = joined;
