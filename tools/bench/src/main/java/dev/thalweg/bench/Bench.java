@@ -13,12 +13,14 @@ import dev.thalweg.bench.peers.PeersBenchmark;
 import dev.thalweg.bench.size.SizeReport;
 import dev.thalweg.bench.structures.StructuresBenchmark;
 import dev.thalweg.bench.text.TextBenchmark;
+import dev.thalweg.bench.typists.TypistsBenchmark;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
+    TypistsBenchmark.class,
     ServiceBenchmark.class, MicroBenchmarks.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, ClusterBenchmark.class, ScaleBenchmark.class,
     GrowthBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})

@@ -4,12 +4,11 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,7 @@ final class OnNode implements Library {
     }
 
     private ChildProcess start() throws IOException {
-        return ProcessCommand.of(node(place), "--expose-gc", "--max-old-space-size=6000",
+        return ProcessCommand.of(NpmProject.node(place), "--expose-gc", "--max-old-space-size=6000",
                 place.resolve("bench.mjs").toString(), name, PROGRAMS.toAbsolutePath().toString()).startPiped();
     }
 
@@ -47,20 +46,6 @@ final class OnNode implements Library {
             process = start();
         }
         work = next;
-    }
-
-    /**
-     * Returns the installed Node.js of the npm project, which supports WebAssembly GC, or that of the machine if there
-     * is none for its architecture.
-     */
-    static String node(Path place) {
-        for (String architecture : List.of("x64", "arm64")) {
-            Path own = place.resolve("node_modules/node-linux-" + architecture + "/bin/node");
-            if (Files.isExecutable(own)) {
-                return own.toString();
-            }
-        }
-        return "node";
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.thalweg.testkit.peers;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /** A checked-in npm project whose packages are installed from its lock file by {@code tools/scripts/npm-install}. */
 public final class NpmProject {
@@ -38,5 +40,19 @@ public final class NpmProject {
             }
         }
         return folder;
+    }
+
+    /**
+     * Returns the installed Node.js of an npm project, which runs WebAssembly GC and TypeScript, or that of the
+     * machine if there is none for its architecture.
+     */
+    public static String node(Path place) {
+        for (String architecture : List.of("x64", "arm64")) {
+            Path own = place.resolve("node_modules/node-linux-" + architecture + "/bin/node");
+            if (Files.isExecutable(own)) {
+                return own.toString();
+            }
+        }
+        return "node";
     }
 }

@@ -1,0 +1,100 @@
+// Each product's own JavaScript client, behind one interface.
+import { pathToFileURL } from "node:url";
+import { repository } from "./settings.ts";
+import { TENANT, token } from "./tokens.ts";
+
+/** A document with one paragraph per typist. Each typist adds their own capital letter to the end of theirs. */
+export interface Editor {
+  /** Sets the first text of a new document, and waits until the service has it. */
+  initialize(text: string): Promise<void>;
+  type(position: number): void;
+  text(): string;
+  close(): unknown;
+}
+
+export interface Visit {
+  readonly port: number;
+  readonly document: string;
+  readonly letter: string;
+  /** Receives the letters that the document has when it opens, and then those that others type. */
+  readonly receive: (letters: string) => void;
+}
+
+export type Client = (visit: Visit) => Promise<Editor>;
+
+const thalwegModule = (name: string) => import(pathToFileURL(repository(`web/target/module/${name}`)).href);
+
+const thalwegOptions = ({ port, letter }: Visit) => ({
+  url: `http://127.0.0.1:${port}`,
+  tenant: TENANT,
+  tokenProvider: { fetchToken: async ({ documentId }: { documentId: string }) => token(documentId, letter) },
+});
+
+export async function yjsText(): Promise<Client> {
+  const { HocuspocusProvider } = await import("@hocuspocus/provider");
+  return async ({ port, document, letter, receive }) => {
+    const provider = new HocuspocusProvider({ url: `ws://127.0.0.1:${port}`, name: document, token: token(document, letter) });
+    await new Promise((synced) => provider.on("synced", synced));
+    const text = provider.document.getText("text");
+    receive(text.toString());
+    text.observe((event, transaction) => {
+      if (transaction.local) return;
+      for (const { insert } of event.delta) if (typeof insert === "string") receive(insert);
+    });
+    return {
+      async initialize(first) {
+        text.insert(0, first);
+        await new Promise<void>((saved) => provider.on("unsyncedChanges", () => provider.hasUnsyncedChanges || saved()));
+      },
+      type: (position) => text.insert(position, letter),
+      text: () => text.toString(),
+      close: () => provider.destroy(),
+    };
+  };
+}
+
+export async function thalwegText(): Promise<Client> {
+  const { openText }: typeof import("thalweg/local") = await thalwegModule("thalweg-local.js");
+  return async (visit) => {
+    const { text, session } = await openText(visit.document, thalwegOptions(visit));
+    visit.receive(text.text);
+    session.on("changed", ({ changes }) => {
+      for (const change of changes) if ("insert" in change && typeof change.insert === "string") visit.receive(change.insert);
+    });
+    return {
+      async initialize(first) {
+        text.insert(0, first);
+        await session.synced();
+      },
+      type: (position) => text.insert(position, visit.letter),
+      text: () => text.text,
+      close: () => session.close(),
+    };
+  };
+}
+
+/** A keystroke sets the typist's key of a map to the number of their letters. */
+export async function thalwegMap(): Promise<Client> {
+  const { ThalwegClient }: typeof import("thalweg") = await thalwegModule("thalweg.js");
+  return async (visit) => {
+    const container = await new ThalwegClient(thalwegOptions(visit)).open(visit.document);
+    const { root } = container.initialObjects;
+    const count = (letter: string) => Number(root.get(letter) ?? 0);
+    const letterOf = (paragraph: number) => String.fromCharCode(65 + paragraph);
+    const text = () => String(root.get("text") ?? "").split("\n").slice(0, -1)
+      .map((paragraph, index) => `${paragraph}${letterOf(index).repeat(count(letterOf(index)))}\n`).join("");
+    visit.receive(text());
+    root.on("valueChanged", ({ key, local }) => {
+      if (!local) visit.receive(key);
+    });
+    return {
+      async initialize(first) {
+        root.set("text", first);
+        await container.synced();
+      },
+      type: () => void root.set(visit.letter, count(visit.letter) + 1),
+      text,
+      close: () => container.close(),
+    };
+  };
+}

@@ -1,0 +1,31 @@
+// A TCP proxy that puts a service at a distance.
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { ROUND_TRIP_MILLIS } from "./settings.ts";
+
+/** Passes the events of one socket to another half a round trip later, but not before a time. */
+function delay(from: Socket, to: Socket, notBefore: number): void {
+  const queue: { due: number; deliver: () => void }[] = [];
+  const wait = () => setTimeout(() => {
+    while (queue.length > 0 && queue[0].due <= performance.now()) queue.shift()?.deliver();
+    if (queue.length > 0) wait();
+  }, queue[0].due - performance.now());
+  const add = (deliver: () => void) => {
+    if (queue.push({ due: Math.max(performance.now(), notBefore) + ROUND_TRIP_MILLIS / 2, deliver }) === 1) wait();
+  };
+  from.on("data", (bytes) => add(() => to.write(bytes)));
+  from.on("end", () => add(() => to.end()));
+  from.on("error", () => add(() => to.destroy()));
+}
+
+/** Returns the port of a new proxy. The handshake of each connection takes a round trip. */
+export async function distantPort(port: number): Promise<number> {
+  const options = { noDelay: true, allowHalfOpen: true };
+  const server = createServer(options, (client) => {
+    const service = connect({ ...options, host: "127.0.0.1", port });
+    delay(client, service, performance.now() + ROUND_TRIP_MILLIS);
+    delay(service, client, 0);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return (server.address() as AddressInfo).port;
+}

@@ -1,0 +1,79 @@
+// A service in processes of its own, and what Linux reports about them.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Column } from "./columns.ts";
+import { repository } from "./settings.ts";
+
+const MICROS_PER_TICK = 10_000;
+const START_MILLIS = 120_000;
+
+export interface Service {
+  readonly port: number;
+  /** Returns the microseconds of processor time so far, in all and of each thread of a JVM's compilers. */
+  cpu(): { all: number; compilers: Map<string, number> };
+  residentMiB(): number;
+}
+
+/** Returns a file below /proc, or nothing if its process or thread has ended. */
+function proc(path: string): string {
+  try {
+    return readFileSync(`/proc/${path}`, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+/** Returns the fields of a file "stat" by their numbers in proc(5). */
+const field = (stat: string, number: number) => Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[number - 3] ?? 0);
+const micros = (stat: string) => (field(stat, 14) + field(stat, 15)) * MICROS_PER_TICK;
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
+
+/** Starts a service, which is killed when this program ends. */
+export async function startService(column: Column): Promise<Service> {
+  // The system's folder for temporary files may be in memory, where storing costs nothing.
+  mkdirSync(repository("tools/bench/target"), { recursive: true });
+  const folder = mkdtempSync(join(repository("tools/bench/target"), "typists-"));
+  const port = await freePort();
+  const [program, ...args] = column.command(String(port), folder);
+  const child = spawn(program, args, { detached: true, stdio: ["ignore", "pipe", "pipe"] });
+  await once(child, "spawn");
+  const group = child.pid as number;
+  const members = () => readdirSync("/proc").filter((name) => /^\d+$/.test(name) && field(proc(`${name}/stat`), 5) === group);
+  process.on("exit", () => {
+    if (members().length > 0) process.kill(-group, "SIGKILL");
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output = (output + text).slice(-2000)));
+  child.on("exit", () => {
+    throw new Error(`the service has ended:\n${output}`);
+  });
+
+  const deadline = Date.now() + START_MILLIS;
+  while (!await fetch(`http://127.0.0.1:${port}/health`).then((response) => response.text()).then(() => true, () => false)) {
+    if (Date.now() > deadline) throw new Error(`the service does not respond:\n${output}`);
+    await sleep(50);
+  }
+  return {
+    port,
+    cpu() {
+      const threads = readdirSync(`/proc/${group}/task`).map((thread) => [thread, proc(`${group}/task/${thread}/stat`)]);
+      return {
+        all: members().reduce((total, pid) => total + micros(proc(`${pid}/stat`)), 0),
+        compilers: new Map(threads.filter(([, stat]) => /\(C[12] Compiler/.test(stat)).map(([id, stat]) => [id, micros(stat)])),
+      };
+    },
+    residentMiB: () => members().reduce((total, pid) => total + Number(/VmRSS:\s*(\d+)/.exec(proc(`${pid}/status`))?.[1] ?? 0), 0) / 1024,
+  };
+}
