@@ -2,9 +2,11 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentExport;
-import dev.thalweg.service.copy.DocumentValues;
+import dev.thalweg.service.copy.DocumentObject;
+import dev.thalweg.service.copy.StoredDocument;
 import dev.thalweg.service.internal.DataFolder;
 import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.service.internal.backup.Snapshot;
@@ -49,7 +51,7 @@ final class ExportCommand extends AdminCommand {
         try (Snapshot from = Snapshot.open(place(source), report)) {
             try (Writer output = Files.newBufferedWriter(unfinished)) {
                 if (values) {
-                    output.write(DocumentValues.read(from.documents(), key, sequenceNumber).toJson() + "\n");
+                    writeValues(from.documents(), key, output, report);
                 } else {
                     DocumentExport.write(from.documents(), key, sequenceNumber, output);
                 }
@@ -60,5 +62,19 @@ final class ExportCommand extends AdminCommand {
             Files.deleteIfExists(unfinished);
         }
         return report.status();
+    }
+
+    private void writeValues(DocumentStore store, DocumentKey key, Writer output, Report report)
+            throws StoreException, ProtocolException, IOException {
+        try (StoredDocument opened = StoredDocument.at(store, key, sequenceNumber)) {
+            output.write(opened.values().toJson() + "\n");
+            for (DocumentObject object : opened.objects()) {
+                if (!object.known()) {
+                    report.failed("Not exported: " + object.name() + " of type " + object.type() + ", because "
+                            + opened.container().quarantined().getOrDefault(object.path(),
+                                    "Thalweg does not know the type"));
+                }
+            }
+        }
     }
 }
