@@ -151,12 +151,11 @@ final class Summarizer {
         }
 
         private void write(SummaryBase on) {
-            String refusal = on.sequenceNumber() > container.deltas.sequenceNumber()
-                    ? "there is a newer one"
-                    : container.inbound.insideBatch() ? "a batch has been sequenced only partially"
-                            : container.writer.refusal(on);
+            String notNow = on.sequenceNumber() > container.deltas.sequenceNumber() ? "there is a newer one"
+                    : container.inbound.insideBatch() ? "a batch has been sequenced only partially" : null;
+            String refusal = notNow == null ? container.writer.refusal(on) : notNow;
             if (refusal != null) {
-                failed(Failure.permanent(409, "no summary can be written: " + refusal));
+                failed(new Failure(409, "no summary can be written: " + refusal, notNow != null, 0));
                 return;
             }
             container.deltas.hold();

@@ -56,6 +56,8 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServiceSummaries.class.getName());
     /* The user that other clients see. */
     private static final String USER = "thalweg-service";
+    private static final int UNSUPPORTED = 409;
+    private static final int UNREADABLE = 422;
     private static final int PAGE = 1000;
     private static final int PAGE_CHARACTERS = 1024 * 1024;
 
@@ -86,6 +88,8 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
     private final Map<DocumentKey, Integer> counted = new ConcurrentHashMap<>();
     private final Deque<DocumentKey> due = new ArrayDeque<>();
     private final Map<DocumentKey, String> waiting = new ConcurrentHashMap<>();
+    /* The latest summary of each waiting document when it was tried. Only another summary can change the result. */
+    private final Map<DocumentKey, String> triedAt = new ConcurrentHashMap<>();
     private @Nullable ThalwegServer server;
     private @Nullable DocumentStore store;
     private boolean writing;
@@ -161,6 +165,7 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
     public void summarized(DocumentKey document, String commit) {
         counted.remove(document);
         waiting.remove(document);
+        triedAt.remove(document);
     }
 
     @Override
@@ -181,7 +186,8 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
         DocumentStore documents = store;
         while (!writing && running != null && documents != null && !due.isEmpty()) {
             DocumentKey document = due.remove();
-            if (hasNewOperations(documents, document)) {
+            Version latest = outdatedSummary(documents, document);
+            if (latest != null) {
                 writing = true;
                 Clock clock = new Clock();
                 ContainerServices services = new ContainerServices(
@@ -193,6 +199,7 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
                     @Override
                     public void succeeded(SummaryReport report) {
                         waiting.remove(document);
+                        triedAt.remove(document);
                         done();
                     }
 
@@ -200,6 +207,9 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
                     public void failed(Failure failure) {
                         if (!failure.retryable()) {
                             waiting.put(document, failure.message());
+                        }
+                        if (!failure.retryable() && (failure.code() == UNSUPPORTED || failure.code() == UNREADABLE)) {
+                            triedAt.put(document, latest.id());
                         }
                         LOG.log(System.Logger.Level.INFO, "No summary of {0} was written: {1}", document,
                                 failure.message());
@@ -215,25 +225,29 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
         run(this::next);
     }
 
-    private static boolean hasNewOperations(DocumentStore store, DocumentKey document) {
+    /* Returns the latest summary if there are operations after it, and an attempt to add them can succeed. */
+    private @Nullable Version outdatedSummary(DocumentStore store, DocumentKey document) {
         try {
             Version latest = Version.latest(store, document);
-            int after = latest == null ? Integer.MAX_VALUE : latest.sequenceNumber();
+            if (latest == null || latest.id().equals(triedAt.get(document))) {
+                return null;
+            }
+            int after = latest.sequenceNumber();
             while (true) {
                 List<LoggedMessage> page = store.page(document, after, Integer.MAX_VALUE, PAGE, PAGE_CHARACTERS);
                 if (page.isEmpty()) {
-                    return false;
+                    return null;
                 }
                 for (LoggedMessage message : page) {
                     if (!message.shapesQuorum() && message.read().type() == MessageType.OP) {
-                        return true;
+                        return latest;
                     }
                     after = message.sequenceNumber();
                 }
             }
         } catch (StoreException | ProtocolException e) {
             LOG.log(System.Logger.Level.WARNING, "Cannot read " + document, e);
-            return false;
+            return null;
         }
     }
 
