@@ -46,6 +46,7 @@ const sidebar = [
     page("Accounts", "accounts"),
     page("Webhooks", "webhooks"),
     page("Documents inside the service", "in-process"),
+    page("Compatibility with Fluid", "fluid"),
     page("Levee's clients", "levee"),
   ], false),
   section("Operate", [

@@ -2,11 +2,13 @@ package dev.thalweg.container;
 
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.storage.internal.CompressedSummary;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +84,7 @@ final class History {
     void ifSameDocument(DocumentService service, Outcome<?> outcome, Runnable task) {
         service.latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, latest -> {
             try {
-                if (latest != null && metadata.sameDocument(DocumentMetadata.read(latest.tree()))) {
+                if (latest != null && metadata.sameDocument(metadataOf(latest))) {
                     task.run();
                 } else {
                     outcome.failed(Failure.permanent(Connection.GONE, "the document was deleted"));
@@ -98,6 +100,10 @@ final class History {
         if (base != null && base.sequenceNumber() > 0) {
             return base.handle().equals(latest.handle());
         }
-        return metadata.sameDocument(DocumentMetadata.read(latest.tree()));
+        return metadata.sameDocument(metadataOf(latest));
+    }
+
+    private static JsonObject metadataOf(StoredSummary summary) throws ProtocolException {
+        return DocumentMetadata.read(CompressedSummary.expand(summary.tree()));
     }
 }

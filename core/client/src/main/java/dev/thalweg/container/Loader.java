@@ -19,6 +19,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CompressedSummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,7 +130,7 @@ final class Loader {
         StoredSummary stored = loaded.summary();
         Container container = new Container(services, schema);
         ProtocolState protocol = SummaryBase.protocol(stored);
-        SummaryNode.Tree tree = stored.tree();
+        SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
         container.quorum.load(protocol);
         container.parts.load(tree);
         SummaryNode.Tree channels = tree.tree(DocumentFormat.CHANNELS);

@@ -123,6 +123,8 @@ final class SummaryWriter {
             boolean same = switch (part) {
                 case DocumentFormat.CHANNELS, DocumentFormat.METADATA, DocumentFormat.ALIASES,
                         DocumentFormat.RECENT_BATCHES, DocumentFormat.CHUNKS -> false;
+                // It can name a client that has left. Without it, Fluid's clients elect the eldest one of the quorum.
+                case DocumentFormat.ELECTED_SUMMARIZER -> false;
                 case DocumentFormat.ID_COMPRESSOR -> !allocated;
                 case DocumentFormat.BLOBS -> !attached;
                 default -> !ProtocolState.ofService(part);

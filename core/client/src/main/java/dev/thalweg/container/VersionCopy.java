@@ -11,6 +11,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CompressedSummary;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -54,9 +55,9 @@ final class VersionCopy {
         if (ids != null && ids.changedAt() > 0) {
             entries.put(DocumentFormat.ID_COMPRESSOR, SummaryNode.Blob.of(ids.write()));
         }
-        stored.tree().entries().forEach((part, node) -> {
+        CompressedSummary.expand(stored.tree()).entries().forEach((part, node) -> {
             boolean temporary = part.equals(DocumentFormat.RECENT_BATCHES) || part.equals(DocumentFormat.CHUNKS)
-                    || ProtocolState.ofService(part);
+                    || part.equals(CompressedSummary.MARKER) || ProtocolState.ofService(part);
             if (!temporary) {
                 entries.putIfAbsent(part, node);
             }

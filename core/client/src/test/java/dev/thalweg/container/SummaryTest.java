@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.map.SharedMap;
@@ -9,8 +10,12 @@ import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CompressedSummary;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -118,7 +123,54 @@ class SummaryTest {
                 .isEqualTo(Objects.requireNonNull(before.tree(".blobs")).get("0"));
         assertThat(channel(after, "_Q")).isEqualTo(channel(before, "_Q"));
         assertThat(channel(after, "_C").text("header")).contains("\"k\"");
-        assertThat(after.get(".electedSummarizer")).isEqualTo(before.get(".electedSummarizer"));
+        assertThat(after.get(".electedSummarizer")).as("an outdated election").isNull();
+    }
+
+    @Test
+    void compressedSummariesAreReadAndContinued() {
+        rig.found(compressed(foreign(), true));
+        Peer a = rig.join();
+        Peer s = rig.join(Rig.SUMMARIZER);
+        a.set("k", 1);
+        rig.service.settle();
+        summarize(s);
+
+        SummaryNode.Tree after = latest().tree();
+        assertThat(after.get(".metadata.blobHeaders")).as("unchanged parts are still compressed").isNotNull();
+        assertThat(channel(after, "_Q")).isEqualTo(channel(compressed(foreign(), true), "_Q"));
+        assertThat(channel(after, "_C").text("header")).contains("\"k\"");
+        assertThat(rig.join().container.sequenceNumber()).isPositive();
+    }
+
+    @Test
+    void compressedBlobsThatCannotBeReadAreNamed() throws ProtocolException {
+        assertThat(CompressedSummary.expand(marked(0xB0, 'o', 'k')).text("part")).isEqualTo("ok");
+        assertThatThrownBy(() -> CompressedSummary.expand(marked(0xB7, 1)))
+                .hasMessage("part is compressed with the unknown algorithm 7");
+        assertThatThrownBy(() -> CompressedSummary.expand(marked(0xB1, 1, 2)))
+                .hasMessageStartingWith("part cannot be decompressed: ");
+    }
+
+    private static SummaryNode.Tree marked(int... content) {
+        byte[] bytes = new byte[content.length];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) content[i];
+        }
+        return new SummaryBuilder().text(".metadata.blobHeaders", "").put("part", new GitBlob(bytes).leaf()).build();
+    }
+
+    private static SummaryNode.Tree compressed(SummaryNode.Tree tree, boolean root) {
+        SummaryBuilder result = new SummaryBuilder();
+        tree.entries().forEach((name, node) -> {
+            if (node instanceof SummaryNode.Blob blob) {
+                byte[] frame = Lz4Frame.encode(blob.bytes());
+                result.put(name,
+                        new GitBlob(ByteBuffer.allocate(frame.length + 1).put((byte) 0xB1).put(frame).array()).leaf());
+            } else {
+                result.put(name, name.equals(".blobs") ? node : compressed((SummaryNode.Tree) node, false));
+            }
+        });
+        return (root ? result.text(".metadata.blobHeaders", "") : result).build();
     }
 
     @Test

@@ -62,6 +62,10 @@ public sealed interface TokenError {
             case Malformed(String reason) -> denied(TokenProblem.MALFORMED, reason);
             case InvalidClaim(String reason) -> denied(TokenProblem.INVALID_CLAIM, reason);
             case MissingExpiry() -> denied(TokenProblem.MISSING_EXPIRY, "");
+            // Fluid's clients use this tenant in their mode "local", whose users do not know that there are tenants.
+            case UnknownTenant(String tenantId) when tenantId.equals("local") -> new Access.Denied(
+                    TokenProblem.UNKNOWN_TENANT.status(), TokenProblem.UNKNOWN_TENANT.message()
+                            + " local: start the service with --tenant local:KEY, where KEY signs the tokens");
             case UnknownTenant(String tenantId) -> denied(TokenProblem.UNKNOWN_TENANT, tenantId);
             case BadSignature(String tenantId) -> denied(TokenProblem.BAD_SIGNATURE, tenantId);
             case Expired(double expires) -> denied(TokenProblem.EXPIRED, "");

@@ -27,6 +27,7 @@ import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.storage.internal.CompressedSummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,8 +142,9 @@ final class StoredDocumentService implements ServiceFactory, DocumentService {
         if (!(store.object(document, commit) instanceof GitCommit found)) {
             throw new ProtocolException("there is no summary " + commit);
         }
-        summary = read(objects.tree(found.tree()), "");
-        return new StoredSummary(commit, summary);
+        SummaryNode.Tree stored = read(objects.tree(found.tree()), "");
+        summary = CompressedSummary.expand(stored);
+        return new StoredSummary(commit, stored);
     }
 
     /* Attachments, and blobs that are missing, are represented by their ids, as for other clients. */

@@ -47,6 +47,6 @@ public enum TokenProblem {
 
     /** Returns whether another token of the same issuer may be accepted after a rejection with this message. */
     public static boolean canRetry(String message) {
-        return !message.startsWith(INVALID) && !message.equals(UNKNOWN_TENANT.message);
+        return !message.startsWith(INVALID) && !message.startsWith(UNKNOWN_TENANT.message);
     }
 }
