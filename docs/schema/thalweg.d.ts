@@ -1036,6 +1036,11 @@ export interface OwnAccount {
     name: string;
     role: Role;
   }[];
+  /** Tenants of which the user has only single documents. */
+  guestOf?: {
+    id: string;
+    name: string;
+  }[];
 }
 
 /** Appoints an administrator, or makes them a usual user. */
@@ -1176,14 +1181,61 @@ export interface NewRole {
   role: Role;
 }
 
-/** An invitation to a tenant. */
+/** An invitation to a tenant or to one document. */
 export interface Invitation {
   id: string;
   role: Role;
   /** Milliseconds since 1970. */
   expires: number;
+  /** Missing for the whole tenant. */
+  document?: string;
   /** The secret, only in the response to its creation. */
   invitation?: string;
+}
+
+/** An invitation to create. */
+export interface NewInvitation {
+  role: Role;
+  /** Invites a viewer or member to this document only. */
+  document?: string;
+}
+
+/** Who has access to a document, besides the members of its tenant. */
+export interface DocumentMembers {
+  members: {
+    id: string;
+    name: string;
+    role: Role;
+  }[];
+  /** Those that are still valid. */
+  invitations: Invitation[];
+  /** Manages the members while they can edit in the tenant. */
+  creator?: {
+    id: string;
+    name: string;
+  };
+}
+
+/** Documents that the caller may open, by id. */
+export interface DocumentPage {
+  documents: {
+    id: string;
+    role: Role;
+    /** Whether a service document has this id. */
+    service: boolean;
+    /** Whether a local-first document has this id. */
+    localFirst: boolean;
+  }[];
+  /** The parameter after of the next page. Missing on the last one. */
+  next?: string;
+}
+
+/** Whose tokens become invalid. */
+export interface Revocation {
+  /** The id in the claim user. */
+  user: string;
+  /** Revokes only the tokens for this document. */
+  document?: string;
 }
 
 /** The invitations of a tenant. */

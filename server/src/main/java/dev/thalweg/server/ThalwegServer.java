@@ -262,7 +262,7 @@ public final class ThalwegServer implements AutoCloseable {
      *
      * @param userId the {@code id} of the claim {@code user}
      * @throws ServerException if it may not have been stored; call it again then
-     * @throws IllegalArgumentException if an id is empty or has more than 1000 characters
+     * @throws IllegalArgumentException if an id is empty or has more than 256 characters
      */
     public void revoke(String tenantId, String userId) throws ServerException {
         revoke(Authority.target(tenantId, userId, null));
@@ -340,7 +340,11 @@ public final class ThalwegServer implements AutoCloseable {
         localFirst.request(document, "delete", JsonObject.EMPTY, workers, new Outcome<>() {
             @Override
             public void succeeded(JsonObject response) {
-                deleted.complete(JsonValue.of(true).equals(response.get("deleted")));
+                boolean existed = JsonValue.of(true).equals(response.get("deleted"));
+                if (existed) {
+                    authority.deleted(document);
+                }
+                deleted.complete(existed);
             }
 
             @Override

@@ -163,6 +163,16 @@ class RoutesTest {
         call("GET " + tenant + "/members", his, "", "acme");
         call("PATCH " + tenant + "/members/{user}", session, "{'role':'admin'}", "acme", bob);
         call("DELETE " + tenant + "/members/{user}", session, "", "acme", bob);
+        String shared = tenant + "/documents/{document}";
+        call("PUT " + shared + "/members/{user}", session, "{'role':'viewer'}", "acme", "plan", bob);
+        String guest = text(call("POST " + tenant + "/invitations", session, "{'role':'member','document':'plan'}",
+                "acme"), "id");
+        call("GET " + shared + "/members", session, "", "acme", "plan");
+        call("GET " + tenant + "/documents", his, "", "acme");
+        call("GET " + accounts + "/me", his, "");
+        call("DELETE " + shared + "/invitations/{invitation}", session, "", "acme", "plan", guest);
+        call("DELETE " + shared + "/members/{user}", session, "", "acme", "plan", bob);
+        call("POST " + tenant + "/revocations", session, "{'user':'" + bob + "'}", "acme");
         call("POST " + tenant + "/members", KEY, "{'user':'" + bob + "','role':'viewer'}", "acme");
         String id = text(call("POST " + tenant + "/invitations", session, "{'role':'admin'}", "acme"), "id");
         call("DELETE " + tenant + "/invitations/{invitation}", session, "", "acme", id);
@@ -318,7 +328,8 @@ class RoutesTest {
             case DOCUMENT_READER, DOCUMENT_CREATOR, OBJECT_READER, OBJECT_WRITER, LOCAL_FIRST_READER,
                     LOCAL_FIRST_WRITER -> "documentToken";
             case USER, TENANT_USER, TENANT_VIEWER, TENANT_ADMIN, TENANT_OWNER, ROLE_MANAGER, ROLE_MANAGER_OR_SELF,
-                    ADMIN_OF_ANY_TENANT -> "session";
+                    ADMIN_OF_ANY_TENANT, TENANT_GUEST, INVITER, DOCUMENT_MANAGER, DOCUMENT_MANAGER_OR_SELF,
+                    DOCUMENT_LISTER, REVOKER -> "session";
             case ADMINISTRATOR -> "Only for administrators and the administrator key.";
         };
     }

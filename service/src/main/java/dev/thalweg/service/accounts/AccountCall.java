@@ -15,12 +15,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param known null if anyone can use the route
  * @param member null unless the path has a tenant
- * @param other the role of the member in the path, if the permission depends on it
+ * @param found what else the permission depends on
  */
 record AccountCall(Request request, Match<?> match, @Nullable Caller known, @Nullable Membership member,
-        @Nullable Role other) {
-    /** A tenant and the role of the caller in it. */
-    record Membership(Tenant tenant, Role role) {}
+        @Nullable Found found) {
+    /**
+     * A tenant and the role of the caller in it.
+     *
+     * @param role null for a user who has only single documents
+     */
+    record Membership(Tenant tenant, @Nullable Role role) {}
+
+    /** What a check has found out for one kind of route. */
+    sealed interface Found {}
+
+    /** The role of the member in the path. */
+    record Other(Role role) implements Found {}
+
+    /** The revision of the revocations before the caller was checked. */
+    record Revision(long value) implements Found {}
+
+    /**
+     * Whose documents are listed.
+     *
+     * @param userId empty if the caller is no user
+     * @param role in the tenant; null for a user who has only single documents
+     */
+    record Lister(String userId, @Nullable Role role) implements Found {}
 
     /** Responds to a permitted request. */
     interface Handler {
@@ -54,11 +75,24 @@ record AccountCall(Request request, Match<?> match, @Nullable Caller known, @Nul
     }
 
     Role role() {
+        return checked(roleIfAny());
+    }
+
+    @Nullable
+    Role roleIfAny() {
         return checked(member).role();
     }
 
+    long revision() {
+        return checked(found instanceof Revision revision ? revision : null).value();
+    }
+
+    Lister lister() {
+        return checked(found instanceof Lister lister ? lister : null);
+    }
+
     Role roleOfOther() {
-        return checked(other);
+        return checked(found instanceof Other other ? other : null).role();
     }
 
     private <T> T checked(@Nullable T value) {

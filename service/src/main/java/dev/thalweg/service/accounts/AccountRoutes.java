@@ -15,8 +15,8 @@ final class AccountRoutes implements HttpEndpoint, DeclaredRoutes {
     private final AccountAccess access;
     private final AuditedRequests audit;
 
-    AccountRoutes(AccountStore store, Callers callers, UserRoutes users, TenantRoutes tenants) {
-        access = new AccountAccess(store, callers);
+    AccountRoutes(AccountAccess access, Callers callers, UserRoutes users, TenantRoutes tenants) {
+        this.access = access;
         audit = new AuditedRequests(callers);
         users.addTo(table);
         tenants.addTo(table);

@@ -4,7 +4,10 @@ import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Stores users, sessions and tenants. Times are milliseconds since 1970. All methods block and are thread-safe. */
+/**
+ * Stores users, sessions and tenants. A change that takes rights away revokes the tokens concerned in the same
+ * transaction. Times are milliseconds since 1970. All methods block and are thread-safe.
+ */
 interface AccountStore {
     /**
      * A user.
@@ -54,8 +57,16 @@ interface AccountStore {
     /** A user's role in a tenant. */
     record Member(String tenantId, String tenantName, String userId, String userName, Role role) {}
 
-    /** An invitation to a tenant, which can be used once. */
-    record Invitation(String id, String tenantId, Role role, long expires) {}
+    /**
+     * An invitation, which can be used once.
+     *
+     * @param document null for the whole tenant
+     */
+    record Invitation(String id, String tenantId, Role role, long expires, @Nullable String document) {
+        Invitation(String id, String tenantId, Role role, long expires) {
+            this(id, tenantId, role, expires, null);
+        }
+    }
 
     /** The result of {@link #addUser}. */
     enum Added {
@@ -200,6 +211,7 @@ interface AccountStore {
     /** Returns false if the tenant does not exist. */
     boolean addInvitation(Invitation invitation, String hash) throws SQLException;
 
+    /** Returns the invitations to a tenant, and then those to its documents. */
     List<Invitation> invitations(String tenantId, long now) throws SQLException;
 
     boolean removeInvitation(String tenantId, String id) throws SQLException;

@@ -2,7 +2,9 @@ package dev.thalweg.service.accounts;
 
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.auth.TokenCheck;
 import dev.thalweg.server.http.HttpEndpoint;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.operations.Logs;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,22 +34,30 @@ public final class Accounts implements AutoCloseable {
     public static final String PATH = "/api/accounts";
     /** How long a {@linkplain #newCode() one-time code} is valid. */
     public static final Duration CODE_TIME = Duration.ofMinutes(10);
+    /* The end of a session is remembered at least that long. */
+    private static final Duration LONGEST_TOKEN = Duration.ofDays(1);
 
     private final AccountOptions options;
     private final AccountStore store;
-    private final TenantCache tenants;
+    private final DocumentMemberStore members;
+    private final AccessCache tenants;
+    private final AccountAuthority authority;
     private final Passwords passwords;
     private final Callers callers;
     private final LoginThrottle throttle;
     private final ProviderRoutes providers;
     private final LongSupplier clock;
 
-    private Accounts(AccountOptions options, AccountStore store, int memoryKib, LongSupplier clock)
+    private Accounts(AccountOptions options, Database database, int memoryKib, LongSupplier clock)
             throws SQLException {
         this.options = options;
-        this.store = store;
+        RevocationStore revocations = new RevocationStore(database, clock);
+        store = new SqlAccountStore(database, revocations);
+        members = new DocumentMemberStore(database, revocations);
         this.clock = clock;
-        tenants = new TenantCache(store);
+        long longest = Math.max(LONGEST_TOKEN.toMillis(), options.tokenTime().toMillis());
+        tenants = new AccessCache(store, revocations, clock, () -> clock.getAsLong() - longest);
+        authority = new AccountAuthority(tenants, revocations, new DocumentRights(store, members));
         callers = new Callers(store, options, clock);
         throttle = new LoginThrottle(clock);
         providers = new ProviderRoutes(store, options, callers, throttle, clock);
@@ -66,7 +76,7 @@ public final class Accounts implements AutoCloseable {
 
     static Accounts open(DataSource database, AccountOptions options, int memoryKib, LongSupplier clock)
             throws SQLException {
-        return new Accounts(options, new SqlAccountStore(Database.open(database)), memoryKib, clock);
+        return new Accounts(options, Database.open(database), memoryKib, clock);
     }
 
     /** Returns settings with the routes of accounts and their tenants, in addition to the tenants that it has. */
@@ -81,8 +91,8 @@ public final class Accounts implements AutoCloseable {
      */
     public ServerSettings addTo(ServerSettings settings, Map<String, TenantEndpoint> endpoints) {
         Tenants fixed = settings.options().tenants();
-        return settings.withOptions(settings.options().withTenants(fixed.withLookup(tenants))).withEndpoint(PATH,
-                endpoint(fixed, endpoints));
+        Tenants all = fixed.withLookup(tenants).withAuthority(authority);
+        return settings.withOptions(settings.options().withTenants(all)).withEndpoint(PATH, endpoint(all, endpoints));
     }
 
     /**
@@ -130,28 +140,31 @@ public final class Accounts implements AutoCloseable {
     public record IssuedToken(String token, String userId, String userName) {}
 
     /**
-     * Returns a document token for the member who sent a request.
+     * Returns a document token for the member of a tenant, or of one document, who sent a request.
      *
      * @param documentId empty for a document that is to be created
-     * @param time until it expires
+     * @param time until it expires. The end of its session revokes it for a day, or for the time of tokens in the options
+     *             if that is longer
      * @param memberScopes the scopes of users who can edit, but manage nothing
      * @throws AccountException with status 401 without a session, 404 if there is no such tenant, 403 for others than
      *                          members
      */
     public IssuedToken token(HttpEndpoint.Request request, String tenantId, String documentId, Duration time,
             List<String> memberScopes) throws AccountException, SQLException {
+        long revision = authority.store().revisions().access();
         Caller.LoggedIn caller = callers.user(request);
         AccountStore.Tenant tenant = store.tenant(tenantId);
         if (tenant == null) {
             throw new AccountException(404, "Tenant not found");
         }
         AccountStore.User user = caller.user();
-        Role role = store.role(tenantId, user.id());
+        Role role = authority.rights().opening(tenantId, documentId, user.id(), store.role(tenantId, user.id()));
         if (role == null) {
             throw new AccountException(403, "Not a member of this tenant");
         }
+        DocumentTokens.Holder holder = new DocumentTokens.Holder(user.id(), user.name(), caller.session().id(), revision);
         return new IssuedToken(DocumentTokens.sign(tenant, documentId, role == Role.MEMBER ? memberScopes
-                : role.scopes(), user.id(), user.name(), clock.getAsLong(), time.toSeconds()), user.id(), user.name());
+                : role.scopes(), holder, clock.getAsLong(), time.toSeconds()), user.id(), user.name());
     }
 
     /**
@@ -172,9 +185,17 @@ public final class Accounts implements AutoCloseable {
         if (!store.setKey(tenantId, newer, key)) {
             throw new AccountException(404, "There is no tenant '" + tenantId + "'");
         }
-        tenants.refresh();
+        tenants.awaitNodes();
         Logs.audit(callers.of(request).actor(), "replace key", Map.of("tenant", tenantId, "address",
                 callers.address(request)));
+    }
+
+    /**
+     * Removes the members and invitations of a document, and revokes their tokens. Call it after deleting a service
+     * document from its store; otherwise this happens when a token for its id is requested, or the id is used again.
+     */
+    public void documentDeleted(String tenantId, String documentId) throws SQLException {
+        authority.rights().deleted(new DocumentKey(tenantId, documentId));
     }
 
     /** Throws unless an administrator sent a request, or a script with the administrator key. */
@@ -202,10 +223,13 @@ public final class Accounts implements AutoCloseable {
         return names;
     }
 
-    private HttpEndpoint endpoint(Tenants fixed, Map<String, TenantEndpoint> endpoints) {
-        UserRoutes users = new UserRoutes(store, options, callers, passwords, throttle, providers, clock);
-        TenantRoutes ofTenants = new TenantRoutes(store, options, tenants, fixed::conflict, endpoints, clock);
-        return new AccountRoutes(store, callers, users, ofTenants);
+    private HttpEndpoint endpoint(Tenants all, Map<String, TenantEndpoint> endpoints) {
+        UserRoutes users = new UserRoutes(store, members, options, callers, passwords, throttle, providers, clock);
+        TenantRoutes ofTenants = new TenantRoutes(store, options, authority,
+                new DocumentMemberRoutes(store, members, authority, callers, clock), all::conflict, endpoints, clock);
+        AccountAccess access = new AccountAccess(store, members, authority, callers,
+                new TokenCheck(all, System::currentTimeMillis), all::conflict);
+        return new AccountRoutes(access, callers, users, ofTenants);
     }
 
     /** Stops the threads. Does not close the database. */

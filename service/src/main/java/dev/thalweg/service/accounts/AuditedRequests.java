@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** Records the requests to audited routes in the audit log. */
 final class AuditedRequests {
     /* Members of the body that are neither secret nor personal. */
-    private static final List<String> DETAILS = List.of("id", "user", "owner", "role");
+    private static final List<String> DETAILS = List.of("id", "user", "owner", "role", "document");
 
     private final Callers callers;
 

@@ -48,6 +48,16 @@ final class Callers {
         return new Caller.LoggedIn(signedIn.user(), signedIn.session());
     }
 
+    /** Returns the document token that a request has instead of a session, or null. */
+    @Nullable
+    String documentToken(Request request) {
+        String header = request.header("authorization");
+        String token = header == null ? null : bearer(header);
+        String key = options.administratorKey();
+        // Sessions contain no dots.
+        return token == null || token.indexOf('.') < 0 || key != null && Secrets.same(key, token) ? null : token;
+    }
+
     /** Returns the user who sent a request, or throws. */
     Caller.LoggedIn user(Request request) throws AccountException, SQLException {
         return switch (of(request)) {

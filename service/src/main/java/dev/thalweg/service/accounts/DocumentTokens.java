@@ -4,11 +4,25 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.TokenSigner;
+import dev.thalweg.server.auth.internal.Credential;
 import java.util.List;
 
 /** Signs document tokens. */
 final class DocumentTokens {
+    /** The scope with which a token lists all documents of its tenant. */
+    static final String LIST = "tenant:list";
+    /** The scope with which a token revokes the users of its tenant. */
+    static final String REVOKE = "tenant:revoke";
+
     private DocumentTokens() {}
+
+    /**
+     * For whom a token is issued.
+     *
+     * @param session its id, or empty for the administrator key
+     * @param revision that of the revocations, read before anything that the token's scopes depend on
+     */
+    record Holder(String userId, String userName, String session, long revision) {}
 
     /**
      * Returns a token for one document.
@@ -17,11 +31,12 @@ final class DocumentTokens {
      * @param scopes what the user may do
      * @param seconds time until it expires
      */
-    static String sign(AccountStore.Tenant tenant, String documentId, List<String> scopes, String userId,
-            String userName, long nowMillis, long seconds) {
-        JsonObject user = JsonObject.builder().put("id", userId).put("name", userName).build();
+    static String sign(AccountStore.Tenant tenant, String documentId, List<String> scopes, Holder holder,
+            long nowMillis, long seconds) {
+        JsonObject user = JsonObject.builder().put("id", holder.userId()).put("name", holder.userName()).build();
         double now = Math.floor(nowMillis / 1000.0);
         TokenClaims claims = new TokenClaims(documentId, tenant.id(), scopes, user, now, now + seconds);
-        return TokenSigner.sign(claims, Utf8.encode(tenant.keys().get(0)));
+        return TokenSigner.signCredential(new Credential(claims, null, holder.session(), holder.revision()),
+                Utf8.encode(tenant.keys().get(0)));
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a user can do in a tenant. Each role includes the earlier ones. */
 enum Role {
@@ -30,6 +31,11 @@ enum Role {
 
     boolean includes(Role other) {
         return compareTo(other) >= 0;
+    }
+
+    /** Returns the higher of two roles; null stands for none. */
+    static @Nullable Role higher(@Nullable Role one, @Nullable Role other) {
+        return one == null || other != null && other.includes(one) ? other : one;
     }
 
     /** Returns whether a user with this role can give another user a role or take it away. */

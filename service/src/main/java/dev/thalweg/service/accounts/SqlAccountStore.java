@@ -5,6 +5,7 @@ import dev.thalweg.service.accounts.Database.Transaction;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link AccountStore} in SQLite or PostgreSQL. */
@@ -16,8 +17,12 @@ final class SqlAccountStore implements AccountStore {
             + " WHERE deleted IS NULL";
 
     private final Database database;
+    private final RevocationStore revocations;
+    private final DocumentMemberStore documents;
 
-    SqlAccountStore(Database database) {
+    SqlAccountStore(Database database, RevocationStore revocations) {
+        this.revocations = revocations;
+        documents = new DocumentMemberStore(database, revocations);
         this.database = database;
     }
 
@@ -43,7 +48,7 @@ final class SqlAccountStore implements AccountStore {
         return new Invitation(row.getString(1), row.getString(2), role(row.getString(3)), row.getLong(4));
     }
 
-    private static Role role(String label) throws SQLException {
+    static Role role(String label) throws SQLException {
         try {
             return Role.read(label);
         } catch (ProtocolException e) {
@@ -120,13 +125,27 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public boolean setAdministrator(String userId, boolean administrator) throws SQLException {
-        return database.run(work -> work.update("UPDATE account_user SET administrator = ? WHERE id = ?",
-                administrator ? 1 : 0, userId)) > 0;
+        return userId.indexOf(0) < 0 && revocations.write(work -> {
+            // Administrators can request tokens for all documents.
+            if (!administrator && work.update("UPDATE account_user SET administrator = 0 WHERE id = ?"
+                    + " AND administrator = 1", userId) > 0) {
+                revocations.revokeUser(work, userId);
+                return true;
+            }
+            return work.update("UPDATE account_user SET administrator = ? WHERE id = ?", administrator ? 1 : 0,
+                    userId) > 0;
+        });
     }
 
     @Override
     public boolean removeUser(String id) throws SQLException {
-        return database.run(work -> work.update("DELETE FROM account_user WHERE id = ?", id)) > 0;
+        return revocations.write(work -> {
+            boolean removed = work.update("DELETE FROM account_user WHERE id = ?", id) > 0;
+            if (removed) {
+                revocations.revokeUser(work, id);
+            }
+            return removed;
+        });
     }
 
     // ---- administrators
@@ -146,7 +165,7 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public @Nullable User useCode(String hash, User user, @Nullable String password, long now) throws SQLException {
-        return database.write(work -> {
+        return revocations.write(work -> {
             if (work.update("DELETE FROM account_code WHERE hash = ? AND expires > ?", hash, now) == 0) {
                 return null;
             }
@@ -160,7 +179,7 @@ final class SqlAccountStore implements AccountStore {
             work.update("UPDATE account_user SET administrator = 1 WHERE id = ?", known.id());
             if (password != null) {
                 work.update("UPDATE account_user SET password = ? WHERE id = ?", password, known.id());
-                work.update("DELETE FROM account_session WHERE user_id = ?", known.id());
+                endSessions(work, known.id(), "<>", "");
             }
             return new User(known.id(), known.name(), known.email(), known.created(), true);
         });
@@ -195,22 +214,40 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public boolean removeSession(String userId, String id) throws SQLException {
-        return database.run(work -> work.update("DELETE FROM account_session WHERE user_id = ? AND id = ?", userId,
-                id)) > 0;
+        return revocations.write(work -> endSessions(work, userId, "=", id));
     }
 
     @Override
     public void removeOtherSessions(String userId, String id) throws SQLException {
-        database.run(work -> work.update("DELETE FROM account_session WHERE user_id = ? AND id <> ?", userId, id));
+        revocations.write(work -> endSessions(work, userId, "<>", id));
+    }
+
+    /* Ends the sessions of a user whose ids compare in a way to an id, and returns whether there were any. */
+    private boolean endSessions(Transaction work, String userId, String comparison, String id) throws SQLException {
+        List<String> ended = work.list(row -> row.getString(1), "DELETE FROM account_session WHERE user_id = ? AND id "
+                + comparison + " ? RETURNING id", userId, id);
+        revocations.revokeSessions(work, userId, ended);
+        return !ended.isEmpty();
     }
 
     // ---- tenants
 
     @Override
     public boolean addTenant(Tenant tenant) throws SQLException {
-        return database.run(work -> work.update("INSERT INTO account_tenant (id, name, first_key, second_key, created)"
+        return changeKeys(work -> work.update("INSERT INTO account_tenant (id, name, first_key, second_key, created)"
                 + " VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", tenant.id(), tenant.name(), tenant.keys().get(0),
-                tenant.keys().get(1), tenant.created())) > 0;
+                tenant.keys().get(1), tenant.created()));
+    }
+
+    /* Runs a change of keys that returns a number of rows, and returns whether there were any. */
+    private boolean changeKeys(Database.Work<Integer> change) throws SQLException {
+        return revocations.write(work -> {
+            boolean changed = change.run(work) > 0;
+            if (changed) {
+                revocations.keysChanged(work);
+            }
+            return changed;
+        });
     }
 
     @Override
@@ -231,22 +268,22 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public boolean addKey(String tenantId, String key) throws SQLException {
-        return database.run(work -> work.update("UPDATE account_tenant SET second_key = first_key, first_key = ?"
-                + " WHERE id = ? AND deleted IS NULL", key, tenantId)) > 0;
+        return changeKeys(work -> work.update("UPDATE account_tenant SET second_key = first_key, first_key = ?"
+                + " WHERE id = ? AND deleted IS NULL", key, tenantId));
     }
 
     @Override
     public boolean setKey(String tenantId, boolean newer, String key) throws SQLException {
-        return database.run(work -> work.update("UPDATE account_tenant SET " + (newer ? "first_key" : "second_key")
-                + " = ? WHERE id = ? AND deleted IS NULL", key, tenantId)) > 0;
+        return changeKeys(work -> work.update("UPDATE account_tenant SET " + (newer ? "first_key" : "second_key")
+                + " = ? WHERE id = ? AND deleted IS NULL", key, tenantId));
     }
 
     @Override
     public boolean removeTenant(String id, long now) throws SQLException {
-        return database.write(work -> {
-            boolean removed = work.update("UPDATE account_tenant SET deleted = ? WHERE id = ? AND deleted IS NULL",
-                    now, id) > 0;
-            if (removed) {
+        return changeKeys(work -> {
+            int removed = work.update("UPDATE account_tenant SET deleted = ? WHERE id = ? AND deleted IS NULL", now, id);
+            if (removed > 0) {
+                work.update("DELETE FROM account_document WHERE tenant_id = ?", id);
                 work.update("DELETE FROM account_member WHERE tenant_id = ?", id);
                 work.update("DELETE FROM account_invitation WHERE tenant_id = ?", id);
             }
@@ -254,8 +291,8 @@ final class SqlAccountStore implements AccountStore {
         });
     }
 
-    /* Prevents other changes of a tenant and its members until the transaction ends. */
-    private static boolean lock(Transaction work, String tenantId) throws SQLException {
+    /** Prevents other changes of a tenant and its members until the transaction ends. */
+    static boolean lock(Transaction work, String tenantId) throws SQLException {
         return work.update("UPDATE account_tenant SET name = name WHERE id = ? AND deleted IS NULL", tenantId) > 0;
     }
 
@@ -283,26 +320,29 @@ final class SqlAccountStore implements AccountStore {
         return database.run(work -> role(work, tenantId, userId));
     }
 
-    private static @Nullable Role role(Transaction work, String tenantId, String userId) throws SQLException {
+    static @Nullable Role role(Transaction work, String tenantId, String userId) throws SQLException {
         return work.first(row -> role(row.getString(1)),
                 "SELECT role FROM account_member WHERE tenant_id = ? AND user_id = ?", tenantId, userId);
     }
 
     @Override
     public boolean addMember(String tenantId, String userId, Role role) throws SQLException {
-        return database.write(work -> lock(work, tenantId) && insertMember(work, tenantId, userId, role));
+        return revocations.write(work -> lock(work, tenantId) && insertMember(work, tenantId, userId, role));
     }
 
-    private static boolean insertMember(Transaction work, String tenantId, String userId, Role role)
-            throws SQLException {
-        return work.update("INSERT INTO account_member (tenant_id, user_id, role) SELECT ?, id, ? FROM account_user"
-                + " WHERE id = ? ON CONFLICT DO NOTHING", tenantId, role.label(), userId) > 0;
+    private boolean insertMember(Transaction work, String tenantId, String userId, Role role) throws SQLException {
+        boolean added = work.update("INSERT INTO account_member (tenant_id, user_id, role) SELECT ?, id, ?"
+                + " FROM account_user WHERE id = ? ON CONFLICT DO NOTHING", tenantId, role.label(), userId) > 0;
+        if (added && DocumentMemberStore.views(work, tenantId, userId)) {
+            revocations.roleChanged(work, tenantId, "", userId, Role.VIEWER, role);
+        }
+        return added;
     }
 
     @Override
     public Changed changeMember(String tenantId, String userId, Role before, @Nullable Role role)
             throws SQLException {
-        return database.write(work -> {
+        return revocations.write(work -> {
             if (!lock(work, tenantId) || role(work, tenantId, userId) != before) {
                 return Changed.MISSING;
             }
@@ -311,18 +351,21 @@ final class SqlAccountStore implements AccountStore {
                     Role.OWNER.label()).size() == 1) {
                 return Changed.LAST_OWNER;
             }
-            if (role == null) {
-                work.update("DELETE FROM account_member WHERE tenant_id = ? AND user_id = ?", tenantId, userId);
-            } else {
-                setRole(work, tenantId, userId, role);
-            }
+            setRole(work, tenantId, userId, before, role);
             return Changed.OK;
         });
     }
 
-    private static void setRole(Transaction work, String tenantId, String userId, Role role) throws SQLException {
-        work.update("UPDATE account_member SET role = ? WHERE tenant_id = ? AND user_id = ?", role.label(), tenantId,
-                userId);
+    private void setRole(Transaction work, String tenantId, String userId, Role before, @Nullable Role role)
+            throws SQLException {
+        if (role == null) {
+            work.update("DELETE FROM account_member WHERE tenant_id = ? AND user_id = ?", tenantId, userId);
+        } else {
+            work.update("UPDATE account_member SET role = ? WHERE tenant_id = ? AND user_id = ?", role.label(),
+                    tenantId, userId);
+        }
+        DocumentMemberStore.memberChanged(work, tenantId, userId, role);
+        revocations.roleChanged(work, tenantId, "", userId, before, role);
     }
 
     // ---- invitations
@@ -337,35 +380,40 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public List<Invitation> invitations(String tenantId, long now) throws SQLException {
-        return database.run(work -> work.list(SqlAccountStore::invitation, "SELECT id, tenant_id, role, expires"
-                + " FROM account_invitation WHERE tenant_id = ? AND expires > ? ORDER BY expires, id", tenantId, now));
+        return database.run(work -> Stream.concat(work.list(SqlAccountStore::invitation, "SELECT id, tenant_id, role,"
+                + " expires FROM account_invitation WHERE tenant_id = ? AND expires > ? ORDER BY expires, id", tenantId,
+                now).stream(), DocumentMemberStore.invitations(work, tenantId, now).stream()).toList());
     }
 
     @Override
     public boolean removeInvitation(String tenantId, String id) throws SQLException {
         return database.run(work -> work.update("DELETE FROM account_invitation WHERE tenant_id = ? AND id = ?",
-                tenantId, id)) > 0;
+                tenantId, id)
+                + work.update("DELETE FROM account_document_invitation WHERE tenant_id = ? AND id = ?", tenantId,
+                        id)) > 0;
     }
 
     @Override
     public @Nullable Invitation accept(String hash, String userId, long now) throws SQLException {
-        return database.write(work -> accept(work, hash, userId, now));
+        return revocations.write(work -> accept(work, hash, userId, now));
     }
 
-    private static @Nullable Invitation accept(Transaction work, String hash, String userId, long now)
-            throws SQLException {
+    private @Nullable Invitation accept(Transaction work, String hash, String userId, long now) throws SQLException {
         work.update("DELETE FROM account_invitation WHERE expires <= ?", now);
         Invitation invitation = work.first(SqlAccountStore::invitation, "SELECT id, tenant_id, role, expires"
                 + " FROM account_invitation WHERE hash = ?", hash);
+        if (invitation == null) {
+            return documents.accept(work, hash, userId, now);
+        }
         // Of two users at the same time, only one can delete it.
-        if (invitation == null || !lock(work, invitation.tenantId())
+        if (!lock(work, invitation.tenantId())
                 || work.update("DELETE FROM account_invitation WHERE hash = ?", hash) == 0) {
             return null;
         }
         if (!insertMember(work, invitation.tenantId(), userId, invitation.role())) {
             Role before = role(work, invitation.tenantId(), userId);
             if (before != null && !before.includes(invitation.role())) {
-                setRole(work, invitation.tenantId(), userId, invitation.role());
+                setRole(work, invitation.tenantId(), userId, before, invitation.role());
             }
         }
         return invitation;

@@ -1,9 +1,11 @@
 package dev.thalweg.service.accounts;
 
 import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.INVITER;
 import static dev.thalweg.server.http.internal.route.Permission.ROLE_MANAGER;
 import static dev.thalweg.server.http.internal.route.Permission.ROLE_MANAGER_OR_SELF;
 import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_GUEST;
 import static dev.thalweg.server.http.internal.route.Permission.TENANT_OWNER;
 import static dev.thalweg.server.http.internal.route.Permission.TENANT_VIEWER;
 import static dev.thalweg.service.accounts.AccountCall.now;
@@ -41,7 +43,9 @@ final class TenantRoutes {
 
     private final AccountStore store;
     private final AccountOptions options;
-    private final TenantCache cache;
+    private final AccessCache cache;
+    private final DocumentRights rights;
+    private final DocumentMemberRoutes documents;
     private final Predicate<String> reserved;
     private final Map<String, TenantEndpoint> endpoints;
     private final LongSupplier clock;
@@ -50,17 +54,20 @@ final class TenantRoutes {
      * @param reserved whether the service has a tenant that conflicts with an id, besides those of the store
      * @param endpoints further routes by the first segment after the tenant
      */
-    TenantRoutes(AccountStore store, AccountOptions options, TenantCache cache,
+    TenantRoutes(AccountStore store, AccountOptions options, AccountAuthority authority, DocumentMemberRoutes documents,
             Predicate<String> reserved, Map<String, TenantEndpoint> endpoints, LongSupplier clock) {
         this.store = store;
         this.options = options;
-        this.cache = cache;
+        this.cache = authority.cache();
+        this.rights = authority.rights();
+        this.documents = documents;
         this.reserved = reserved;
         this.endpoints = endpoints;
         this.clock = clock;
     }
 
     void addTo(RouteTable<AccountCall.Handler> table) {
+        documents.addTo(table);
         endpoints.forEach((name, endpoint) -> addEndpoint(table, TENANT + "/" + name, endpoint));
         table.add("GET", "/tenants", ADMINISTRATOR, now(call -> list()))
                 .addAudited("POST", "/tenants", ADMINISTRATOR, now(call -> create(call.request())))
@@ -69,13 +76,13 @@ final class TenantRoutes {
                 .addAudited("DELETE", TENANT, TENANT_OWNER, now(call -> delete(call.tenant())))
                 .add("GET", TENANT + "/keys", TENANT_OWNER, now(call -> keys(call.tenant().keys())))
                 .addAudited("POST", TENANT + "/keys", TENANT_OWNER, now(call -> addKey(call.tenant())))
-                .add("POST", TENANT + "/token", TENANT_VIEWER, now(this::token))
+                .add("POST", TENANT + "/token", TENANT_GUEST, now(this::token))
                 .add("GET", TENANT + "/members", TENANT_VIEWER, now(call -> members(call.tenant())))
                 .addAudited("POST", TENANT + "/members", ADMINISTRATOR, now(this::addMember))
                 .addAudited("PATCH", TENANT + "/members/{user}", ROLE_MANAGER, now(call -> change(call, role(call))))
                 .addAudited("DELETE", TENANT + "/members/{user}", ROLE_MANAGER_OR_SELF, now(call -> change(call, null)))
                 .add("GET", TENANT + "/invitations", TENANT_ADMIN, now(call -> invitations(call.tenant())))
-                .addAudited("POST", TENANT + "/invitations", ROLE_MANAGER, now(this::invite))
+                .addAudited("POST", TENANT + "/invitations", INVITER, now(this::invite))
                 .addAudited("DELETE", TENANT + "/invitations/{invitation}", TENANT_ADMIN, now(this::withdraw))
                 .otherwise(TENANT, TENANT_VIEWER, call -> {
                     throw Responses.noRoute(call.request());
@@ -117,14 +124,14 @@ final class TenantRoutes {
 
     private Response delete(Tenant tenant) throws SQLException {
         store.removeTenant(tenant.id(), clock.getAsLong());
-        cache.refresh();
+        cache.awaitNodes();
         return Responses.done();
     }
 
     private Response addKey(Tenant tenant) throws SQLException {
         String key = Secrets.secret("");
         store.addKey(tenant.id(), key);
-        cache.refresh();
+        cache.awaitNodes();
         return keys(List.of(key, tenant.keys().get(0)));
     }
 
@@ -147,7 +154,7 @@ final class TenantRoutes {
         if (reserved.test(id) || !store.addTenant(tenant)) {
             throw new AccountException(409, "The id '" + id + "' is or was in use");
         }
-        cache.refresh();
+        cache.awaitNodes();
         String owner = body.optionalString("owner");
         if (owner != null && !store.addMember(id, owner, Role.OWNER)) {
             throw new AccountException(404,
@@ -164,40 +171,48 @@ final class TenantRoutes {
         return Response.json(200, JsonObject.of("keys", JsonArray.ofStrings(keys)));
     }
 
-    private Response token(AccountCall call) throws AccountException, ProtocolException {
+    private Response token(AccountCall call) throws AccountException, ProtocolException, SQLException {
         JsonObject body = call.request().json();
         String document = body.optionalString("document");
         if (document != null && document.length() > MAX_DOCUMENT) {
             throw new ProtocolException("document has " + document.length() + " characters, the limit is "
                     + MAX_DOCUMENT);
         }
-        Role granted = call.role();
-        String wanted = body.optionalString("role");
-        if (wanted != null) {
-            granted = Role.read(wanted);
-            AccountAccess.require(call.role(), granted);
+        String id = document == null ? "" : document;
+        DocumentTokens.Holder holder = holder(call, body);
+        Role granted = call.caller() instanceof Caller.LoggedIn
+                ? rights.opening(call.tenant().id(), id, holder.userId(), call.roleIfAny())
+                : call.role();
+        if (granted == null && !id.isEmpty()) {
+            throw new AccountException(403, "You have no access to the document '" + id + "'");
         }
-        String userId;
-        String userName;
-        switch (call.caller()) {
-            case Caller.LoggedIn loggedIn -> {
-                userId = loggedIn.user().id();
-                userName = loggedIn.user().name();
-            }
-            case Caller.Administrator administrator -> {
-                // Scripts can act for users of another system.
-                JsonObject user = body.optionalObject("user");
-                userId = user == null ? "administrator" : user.string("id");
-                userName = user == null ? "administrator" : UserRoutes.name(user.string("name"));
-            }
+        String wanted = body.optionalString("role");
+        Role role = granted == null ? Role.VIEWER : granted;
+        if (wanted != null) {
+            AccountAccess.require(role, Role.read(wanted));
+            role = Role.read(wanted);
+        }
+        // Without a role in the tenant, a token for no document only tells whose documents are to be listed.
+        List<String> scopes = new ArrayList<>(granted == null ? List.of() : role.scopes());
+        if (id.isEmpty() && call.caller() instanceof Caller.Administrator && !body.has("user")) {
+            scopes.add(DocumentTokens.LIST);
         }
         long now = clock.getAsLong();
         long seconds = options.tokenTime().toSeconds();
         return Responses.ok(JsonObject.builder()
-                .put("token", DocumentTokens.sign(call.tenant(), document == null ? "" : document, granted.scopes(),
-                        userId, userName, now, seconds))
-                .put("expires", (now / 1000 + seconds) * 1000).put("role", granted.label())
-                .put("user", JsonObject.of("id", JsonValue.of(userId), "name", JsonValue.of(userName))));
+                .put("token", DocumentTokens.sign(call.tenant(), id, scopes, holder, now, seconds))
+                .put("expires", (now / 1000 + seconds) * 1000).put("role", role.label()).put("user",
+                        JsonObject.of("id", JsonValue.of(holder.userId()), "name", JsonValue.of(holder.userName()))));
+    }
+
+    private static DocumentTokens.Holder holder(AccountCall call, JsonObject body) throws ProtocolException {
+        if (call.caller() instanceof Caller.LoggedIn(AccountStore.User user, AccountStore.Session session)) {
+            return new DocumentTokens.Holder(user.id(), user.name(), session.id(), call.revision());
+        }
+        // Scripts can act for users of another system.
+        JsonObject user = body.optionalObject("user");
+        return new DocumentTokens.Holder(user == null ? "administrator" : user.string("id"),
+                user == null ? "administrator" : UserRoutes.name(user.string("name")), "", call.revision());
     }
 
     // ---- members
@@ -234,9 +249,9 @@ final class TenantRoutes {
 
     // ---- invitations
 
-    private static JsonObject.Builder json(Invitation invitation) {
+    static JsonObject.Builder json(Invitation invitation) {
         return JsonObject.builder().put("id", invitation.id()).put("role", invitation.role().label()).put("expires",
-                invitation.expires());
+                invitation.expires()).putIfPresent("document", invitation.document());
     }
 
     private Response invitations(Tenant tenant) throws SQLException {
@@ -255,10 +270,13 @@ final class TenantRoutes {
     private Response invite(AccountCall call) throws AccountException, ProtocolException, SQLException {
         String tenantId = call.tenant().id();
         Role role = role(call);
+        String document = call.request().json().optionalString("document");
         String secret = Secrets.secret(Secrets.INVITATION);
         Invitation invitation = new Invitation(Secrets.id(), tenantId, role,
-                clock.getAsLong() + INVITATION_TIME.toMillis());
-        if (!store.addInvitation(invitation, Secrets.hash(secret))) {
+                clock.getAsLong() + INVITATION_TIME.toMillis(), document);
+        if (document != null) {
+            documents.invite(call, document, invitation, Secrets.hash(secret));
+        } else if (!store.addInvitation(invitation, Secrets.hash(secret))) {
             throw new AccountException(404, "There is no tenant '" + tenantId + "'");
         }
         return Response.json(201, json(invitation).put("invitation", secret).build());

@@ -37,6 +37,7 @@ final class UserRoutes {
     private static final String OPERATOR = "operator";
 
     private final AccountStore store;
+    private final DocumentMemberStore documents;
     private final AccountOptions options;
     private final Callers callers;
     private final Passwords passwords;
@@ -45,8 +46,9 @@ final class UserRoutes {
     private final LongSupplier clock;
     private final Sessions opened;
 
-    UserRoutes(AccountStore store, AccountOptions options, Callers callers, Passwords passwords,
-            LoginThrottle throttle, ProviderRoutes providers, LongSupplier clock) {
+    UserRoutes(AccountStore store, DocumentMemberStore documents, AccountOptions options, Callers callers,
+            Passwords passwords, LoginThrottle throttle, ProviderRoutes providers, LongSupplier clock) {
+        this.documents = documents;
         this.store = store;
         this.options = options;
         this.callers = callers;
@@ -179,8 +181,11 @@ final class UserRoutes {
     }
 
     private Response me(User user) throws SQLException {
-        return Responses.ok(JsonObject.builder().put("user", json(user)).put("tenants",
-                new JsonArray(store.memberships(user.id()).stream().map(UserRoutes::tenant).toList())));
+        List<JsonValue> hosts = documents.hosts(user.id()).stream().<JsonValue>map(
+                tenant -> JsonObject.builder().put("id", tenant.getKey()).put("name", tenant.getValue()).build()).toList();
+        return Responses.ok(JsonObject.builder().put("user", json(user))
+                .put("tenants", new JsonArray(store.memberships(user.id()).stream().map(UserRoutes::tenant).toList()))
+                .put("guestOf", new JsonArray(hosts)));
     }
 
     private static JsonValue tenant(Member member) {

@@ -51,7 +51,7 @@ public final class Console implements AutoCloseable {
     public Console(Accounts accounts, ManagedStore store, Set<String> configured) {
         this.accounts = accounts;
         documents = new OpenDocuments(store);
-        ofDocuments = new DocumentRoutes(store, documents, clients);
+        ofDocuments = new DocumentRoutes(accounts, store, documents, clients);
         routes = new ConsoleRoutes(accounts, store, Set.copyOf(configured), activity, clients, ofDocuments,
                 localFirst);
     }

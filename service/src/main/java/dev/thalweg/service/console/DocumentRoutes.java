@@ -19,9 +19,11 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.accounts.AccountException;
+import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.copy.DocumentObject;
 import dev.thalweg.service.copy.StoredDocument;
 import dev.thalweg.storage.GitCommit;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -42,12 +44,14 @@ final class DocumentRoutes {
     private static final int MAX_VALUE = 300_000;
     private static final int MAX_CONTENTS = 2_000_000;
 
+    private final Accounts accounts;
     private final ManagedStore store;
     private final OpenDocuments opened;
     private final ConnectedClients clients;
     private volatile @Nullable ThalwegServer server;
 
-    DocumentRoutes(ManagedStore store, OpenDocuments opened, ConnectedClients clients) {
+    DocumentRoutes(Accounts accounts, ManagedStore store, OpenDocuments opened, ConnectedClients clients) {
+        this.accounts = accounts;
         this.store = store;
         this.opened = opened;
         this.clients = clients;
@@ -104,13 +108,14 @@ final class DocumentRoutes {
         }
     }
 
-    private Response delete(DocumentKey document) throws AccountException, StoreException {
+    private Response delete(DocumentKey document) throws AccountException, SQLException, StoreException {
         existing(document);
         disconnect(document);
         store.delete(document);
         // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
         disconnect(document);
         opened.close(document);
+        accounts.documentDeleted(document.tenantId(), document.documentId());
         return Response.json(200, JsonObject.EMPTY);
     }
 

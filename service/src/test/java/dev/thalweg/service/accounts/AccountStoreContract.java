@@ -28,6 +28,7 @@ abstract class AccountStoreContract {
     private static final User BOB = new User("u2", "Bob", null, 6);
     private static final Tenant ACME = new Tenant("acme", "Acme", List.of("one", "two"), 7);
 
+    private DataSource source;
     private AccountStore store;
 
     /** Returns a database without tables of accounts. */
@@ -35,10 +36,9 @@ abstract class AccountStoreContract {
 
     @BeforeEach
     void open() throws Exception {
-        DataSource database = database();
-        Database.open(database);
-        // Opening it again changes nothing.
-        store = new SqlAccountStore(Database.open(database));
+        source = database();
+        Database tables = Database.open(source);
+        store = new SqlAccountStore(tables, new RevocationStore(tables, () -> 0));
     }
 
     private void addUsers() throws SQLException {
@@ -49,6 +49,8 @@ abstract class AccountStoreContract {
     @Test
     void findsUsersByEmailAndIdentity() throws SQLException {
         addUsers();
+        // Opening the database again changes nothing.
+        Database.open(source);
         assertThat(store.users()).containsExactly(ADA, BOB);
         assertThat(store.login("ada@example.org")).isEqualTo(new Login(ADA, "hash"));
         assertThat(store.login("bob@example.org")).isNull();

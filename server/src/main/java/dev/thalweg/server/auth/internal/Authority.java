@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores the revocations of a service, and learns about its documents. Thread-safe. */
 public interface Authority {
     /** The maximum length of the ids in a revocation. */
-    int MAX_ID = 1000;
+    int MAX_ID = 256;
 
     /** Returns the revocations of all nodes. Does not block. */
     Revocations revocations();
@@ -24,6 +24,9 @@ public interface Authority {
 
     /** Called after a user has created a service document. Blocks. */
     default void created(DocumentKey document, String user) {}
+
+    /** Called after a document was deleted. Blocks. */
+    default void deleted(DocumentKey document) {}
 
     /**
      * Returns the tokens of a user in a tenant.

@@ -2,12 +2,21 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.accounts.AccountOptions;
+import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.copy.internal.AccountTables;
+import dev.thalweg.service.internal.DataFolder;
 import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,17 +36,39 @@ final class DeleteCommand extends AdminCommand {
         Place place = place(store);
         try (Storage from = Storage.existing(place)) {
             Set<DocumentKey> localFirst = LocalFirstDeletion.run(from.journal(), documents);
+            List<DocumentKey> deleted = new ArrayList<>();
             for (DocumentKey document : documents) {
                 boolean existed = from.documents().delete(document);
                 existed |= localFirst.contains(document);
                 System.out.println((existed ? "Deleted " : "There is no document ") + document);
                 missing += existed ? 0 : 1;
                 if (existed) {
+                    deleted.add(document);
                     AuditArguments.record("delete", Map.of("store", place.toString(), "tenant", document.tenantId(),
                             "document", document.documentId()));
                 }
             }
+            if (!(place instanceof Place.Folder folder) || Files.exists(folder.path().resolve(DataFolder.ACCOUNTS))) {
+                removeMembers(from.tables(), deleted);
+            }
         }
         return missing == 0 ? 0 : 1;
+    }
+
+    private static void removeMembers(DataSource tables, List<DocumentKey> deleted) throws StoreException {
+        try {
+            try (Connection connection = tables.getConnection()) {
+                if (AccountTables.count(connection, "account_document") == 0) {
+                    return;
+                }
+            }
+            try (Accounts accounts = Accounts.open(tables, AccountOptions.DEFAULT)) {
+                for (DocumentKey document : deleted) {
+                    accounts.documentDeleted(document.tenantId(), document.documentId());
+                }
+            }
+        } catch (SQLException e) {
+            throw new StoreException("cannot remove the members of the deleted documents: " + e.getMessage(), e);
+        }
     }
 }

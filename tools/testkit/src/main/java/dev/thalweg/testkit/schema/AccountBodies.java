@@ -1,12 +1,12 @@
 package dev.thalweg.testkit.schema;
 
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Member;
@@ -54,7 +54,8 @@ final class AccountBodies {
                     optional("email", TEXT, "With which the user logs in."), CREATED, ADMINISTRATOR,
                     optional("tenants", OWN_TENANTS, "Only in the list of all users."))),
             new Definition("OwnAccount", "The user who sent the request.", object(required("user", ref("Account"), ""),
-                    required("tenants", OWN_TENANTS, "With the user's role."))),
+                    required("tenants", OWN_TENANTS, "With the user's role."),
+                    optional("guestOf", object(ID, NAME).list(), "Tenants of which the user has only single documents."))),
             new Definition("AdministratorChange", "Appoints an administrator, or makes them a usual user.",
                     object(optional("administrator", BOOLEAN, "False if absent."))),
             new Definition("OneTimeCode", "The code with which an operator becomes an administrator.", object(
@@ -88,8 +89,23 @@ final class AccountBodies {
             new Definition("NewMember", "A user to add to a tenant.", object(
                     required("user", TEXT, "The id of the user."), ROLE)),
             new Definition("NewRole", "Another role.", object(ROLE)),
-            new Definition("Invitation", "An invitation to a tenant.", object(ID, ROLE, EXPIRES,
+            new Definition("Invitation", "An invitation to a tenant or to one document.", object(ID, ROLE, EXPIRES,
+                    optional("document", TEXT, "Missing for the whole tenant."),
                     optional("invitation", TEXT, "The secret, only in the response to its creation."))),
+            new Definition("NewInvitation", "An invitation to create.", object(ROLE,
+                    optional("document", TEXT, "Invites a viewer or member to this document only."))),
+            new Definition("DocumentMembers", "Who has access to a document, besides the members of its tenant.", object(
+                    required("members", object(ID, NAME, ROLE).list(), ""),
+                    required("invitations", ref("Invitation").list(), "Those that are still valid."),
+                    optional("creator", object(ID, NAME), "Manages the members while they can edit in the tenant."))),
+            new Definition("DocumentPage", "Documents that the caller may open, by id.", object(
+                    required("documents", object(ID, ROLE,
+                            required("service", BOOLEAN, "Whether a service document has this id."),
+                            required("localFirst", BOOLEAN, "Whether a local-first document has this id.")).list(), ""),
+                    optional("next", TEXT, "The parameter after of the next page. Missing on the last one."))),
+            new Definition("Revocation", "Whose tokens become invalid.", object(
+                    required("user", TEXT, "The id in the claim user."),
+                    optional("document", TEXT, "Revokes only the tokens for this document."))),
             new Definition("Invitations", "The invitations of a tenant.", object(
                     required("invitations", ref("Invitation").list(), ""))));
 

@@ -1,7 +1,7 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.ref;
 
 import dev.thalweg.testkit.schema.JsonType.Simple;
 import dev.thalweg.testkit.schema.Route.Access;
@@ -144,8 +144,18 @@ public final class Routes {
         add("PATCH", "/members/{user}", "Changes the role of a member.", ref("NewRole"), 200, EMPTY);
         delete("/members/{user}", "Removes a member.");
         get("/invitations", "Returns the invitations.", "Invitations");
-        post("/invitations", "Creates an invitation.", "NewRole", 201, "Invitation");
+        post("/invitations", "Creates an invitation.", "NewInvitation", 201, "Invitation");
         delete("/invitations/{invitation}", "Deletes an invitation.");
+        add("GET", "/documents", "Returns the documents that the caller may open. Also accepts some tokens.",
+                Map.of("after", "The member next of the previous page.", "limit", "From 1 to 1000; the default is 50."),
+                null, 200, ref("DocumentPage"));
+        get("/documents/{document}/members", "Returns the members and invitations of a document.", "DocumentMembers");
+        add("PUT", "/documents/{document}/members/{user}", "Makes a user a viewer or member of a document.",
+                ref("NewRole"), 200, EMPTY);
+        delete("/documents/{document}/members/{user}", "Removes a member of a document.");
+        delete("/documents/{document}/invitations/{invitation}", "Deletes an invitation to a document.");
+        add("POST", "/revocations", "Invalidates the tokens of a user. Also accepts a token with the scope tenant:revoke.",
+                ref("Revocation"), 200, EMPTY);
     }
 
     private void webhooks() {

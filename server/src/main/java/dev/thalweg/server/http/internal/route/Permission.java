@@ -23,8 +23,10 @@ public enum Permission {
 
     /** A user who has logged in; not the administrator key. */
     USER,
-    /** A user who is a member of {@code {tenant}}, in any role. Being an administrator is not enough. */
+    /** A user who is a member of {@code {tenant}} or of the document in the body. Being an administrator is not enough. */
     TENANT_USER,
+    /** Any role in {@code {tenant}} or in one of its documents. The route checks the document in the body. */
+    TENANT_GUEST,
     /** Any role in {@code {tenant}}. */
     TENANT_VIEWER,
     /** An admin or owner of {@code {tenant}}. */
@@ -38,6 +40,19 @@ public enum Permission {
     ROLE_MANAGER,
     /** An owner of {@code {tenant}}, an admin if the role of {@code {user}} is below admin, or that user. */
     ROLE_MANAGER_OR_SELF,
+    /** A {@link #ROLE_MANAGER}, or a {@link #DOCUMENT_MANAGER} of the {@code document} in the body if it has one. */
+    INVITER,
+    /** An admin or owner of {@code {tenant}}, or a member of it who has created {@code {document}}. */
+    DOCUMENT_MANAGER,
+    /** The same, or {@code {user}}. */
+    DOCUMENT_MANAGER_OR_SELF,
+    /**
+     * A {@link #TENANT_GUEST}, with a session or with a token of the accounts that names no document; or a token of
+     * {@code {tenant}} with the scope {@code tenant:list}. The route shows only what the caller may open.
+     */
+    DOCUMENT_LISTER,
+    /** An admin or owner of {@code {tenant}}, or a token of it with the scope {@code tenant:revoke}. */
+    REVOKER,
     /** An admin or owner of at least one tenant. The route shows only these tenants. */
     ADMIN_OF_ANY_TENANT,
     /** An administrator of the service, or a script with the administrator key. */
