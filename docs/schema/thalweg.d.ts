@@ -1069,6 +1069,28 @@ export interface PasswordChange {
   password: string;
 }
 
+/** A code with which a user sets a new password, once. */
+export interface ResetCode {
+  code: string;
+  /** Milliseconds since 1970. */
+  expires: number;
+  /** A page of the console that uses it, if the service has a public URL. */
+  link?: string;
+}
+
+/** A new password and the code that permits it. */
+export interface PasswordReset {
+  code: string;
+  /** 10 to 200 characters. */
+  password: string;
+}
+
+/** The account whose password was set. */
+export interface ResetAccount {
+  /** With which the user logs in. */
+  email: string;
+}
+
 /** The sessions of a user. */
 export interface Sessions {
   sessions: {
@@ -1408,6 +1430,8 @@ export interface ManagedTenants {
     /** The number of connected clients. */
     clients: number;
   }[];
+  /** Whether the development tenant's public key is valid. */
+  developmentKey?: boolean;
 }
 
 /** What a tenant has stored. */
@@ -1429,11 +1453,15 @@ export interface ConnectedClient {
   summarizer: boolean;
   /** Milliseconds since 1970. */
   since: number;
+  /** True if the document is local-first. */
+  localFirst?: boolean;
 }
 
 /** Connections. */
 export interface ConnectedClients {
   clients: ConnectedClient[];
+  /** The number of nodes whose connections are missing, because they did not respond. */
+  silentNodes?: number;
 }
 
 /** The results of a search. */
@@ -1460,6 +1488,8 @@ export interface DocumentDetails {
   created: number;
   sequenceNumber: number;
   clients: ConnectedClient[];
+  /** The number of nodes whose connections are missing, because they did not respond. */
+  silentNodes?: number;
 }
 
 /** The objects of a document. */

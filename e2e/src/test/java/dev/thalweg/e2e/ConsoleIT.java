@@ -332,6 +332,40 @@ class ConsoleIT {
         assertThat(status(viewer, "console/documents")).isEqualTo(403);
     }
 
+    @Test
+    void aUserSetsAPasswordWithALinkAndChangesTheirName() {
+        Page page = console("users");
+        assertThat(page.getByRole(AriaRole.NOTE)).containsText("'tinylicious' is public");
+        createUser(page, "Noor", "", "member");
+        page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("Noor"))
+                .getByText("Reset password…").click();
+        click(page, "Create link");
+        Page noor = page(new NewContextOptions());
+        noor.navigate(page.locator("[data-secret]").textContent());
+        fill(noor, Map.of("New password", "another " + PASSWORD));
+        click(noor, "Set password");
+        assertThat(heading(noor)).hasText("Noor");
+        assertThat(noor.locator("#menu")).hasText("Account");
+        fill(noor, Map.of("Your name", MARKUP));
+        click(noor, "Change name");
+        assertThat(heading(noor)).hasText(MARKUP);
+    }
+
+    @Test
+    void closesAConnectionToALocalFirstDocument() throws Exception {
+        try (ThalwegClient client = client("tinylicious", "12345")) {
+            client.openText("soundings").get(60, TimeUnit.SECONDS);
+            Page page = console("clients");
+            Locator row = page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("soundings"));
+            String since = row.locator("time").getAttribute("datetime");
+            row.getByText("Close…").click();
+            click(page, "Close connection");
+            assertThat(row.locator("time")).not().hasAttribute("datetime", since);
+            row.getByRole(AriaRole.LINK).click();
+            assertThat(page.locator(".facts")).hasText("local-first document");
+        }
+    }
+
     private static int status(Page page, String route) {
         return (Integer) page.evaluate("async route => (await fetch('../api/' + route)).status", route);
     }

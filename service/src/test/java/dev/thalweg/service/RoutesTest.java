@@ -43,8 +43,9 @@ class RoutesTest {
     private static final String KEY = "0123456789abcdef0123456789abcdef";
     private static final String TENANT_KEY = "0123456789abcdef";
     private static final Set<String> METHODS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE");
-    /** These need a login provider or a new service; tests of accounts use them. */
+    /** These need a login provider or a new service, or write the audit log themselves; tests of accounts use them. */
     private static final Set<String> OTHERS = Set.of("POST /api/accounts/login/code",
+            "POST /api/accounts/password-reset",
             "POST /api/accounts/login/{provider}",
             "POST /api/accounts/login/complete", "GET /api/accounts/callback");
     /** The pages of the console and the routes of Levee are not in the OpenAPI document. */
@@ -149,6 +150,8 @@ class RoutesTest {
         String session = text(call("POST " + accounts + "/login", "",
                 "{'email':'ada@example.org','password':'correct horse'}"), "session");
         call("GET " + accounts + "/me", session, "");
+        call("PATCH " + accounts + "/me", session, "{'name':'Ada L.'}");
+        call("POST " + accounts + "/users/{user}/password-reset", KEY, "", ada);
         call("GET " + tenant, session, "", "acme");
         call("PATCH " + tenant, session, "{'name':'ACME'}", "acme");
         call("GET " + tenant + "/keys", session, "", "acme");
@@ -252,7 +255,8 @@ class RoutesTest {
             SharedDocument<SharedMap> votes = client.open("votes").get(60, TimeUnit.SECONDS);
             votes.edit(map -> map.set("soup", JsonValue.of(1)));
             votes.synced().get(60, TimeUnit.SECONDS);
-            call("GET " + console + "/clients", KEY, "");
+            call("DELETE " + console + "/documents/{tenant}/{document}/clients/{client}", KEY, "", "acme", "votes",
+                    text(call("GET " + console + "/clients", KEY, ""), "clients", "id"));
             SharedDocument<RichText> notes = client.openText("notes").get(60, TimeUnit.SECONDS);
             notes.edit(text -> text.insert(0, "Soup"));
             notes.synced().get(60, TimeUnit.SECONDS);

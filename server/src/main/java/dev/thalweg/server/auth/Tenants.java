@@ -131,6 +131,12 @@ public final class Tenants {
                 || tenantId.startsWith(known + "/"));
     }
 
+    /** Returns whether everyone can sign tokens of {@value #DEVELOPMENT_TENANT}, because it has the public key. */
+    public boolean hasDevelopmentKey() {
+        byte[] known = filled(DEVELOPMENT_KEY);
+        return fixed.getOrDefault(DEVELOPMENT_TENANT, List.of()).stream().anyMatch(key -> Arrays.equals(key, known));
+    }
+
     /** Returns the keys of a tenant, each padded to at least 64 bytes; none when the tenant is unknown. */
     List<byte[]> keys(String tenantId) {
         List<byte[]> known = fixed.get(tenantId);

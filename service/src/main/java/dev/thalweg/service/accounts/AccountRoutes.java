@@ -15,10 +15,12 @@ final class AccountRoutes implements HttpEndpoint, DeclaredRoutes {
     private final AccountAccess access;
     private final AuditedRequests audit;
 
-    AccountRoutes(AccountAccess access, Callers callers, UserRoutes users, TenantRoutes tenants) {
+    AccountRoutes(AccountAccess access, Callers callers, UserRoutes users, TenantRoutes tenants,
+            PasswordResets resets) {
         this.access = access;
         audit = new AuditedRequests(callers);
         users.addTo(table);
+        resets.addTo(table);
         tenants.addTo(table);
     }
 

@@ -110,6 +110,8 @@ interface AccountStore {
     @Nullable
     Login login(String email) throws SQLException;
 
+    void setName(String userId, String name) throws SQLException;
+
     void setPassword(String userId, String password) throws SQLException;
 
     /** Makes a user an administrator, or an administrator a usual user. Returns false if there is no such user. */

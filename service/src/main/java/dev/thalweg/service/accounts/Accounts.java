@@ -42,6 +42,7 @@ public final class Accounts implements AutoCloseable {
     private final DocumentMemberStore members;
     private final AccessCache tenants;
     private final AccountAuthority authority;
+    private final OneTimeSecrets secrets;
     private final Passwords passwords;
     private final Callers callers;
     private final LoginThrottle throttle;
@@ -54,13 +55,14 @@ public final class Accounts implements AutoCloseable {
         RevocationStore revocations = new RevocationStore(database, clock);
         store = new SqlAccountStore(database, revocations);
         members = new DocumentMemberStore(database, revocations);
+        secrets = new OneTimeSecrets(database, clock, OneTimeSecrets.MAX_ANONYMOUS);
         this.clock = clock;
         long longest = Math.max(LONGEST_TOKEN.toMillis(), options.tokenTime().toMillis());
         tenants = new AccessCache(store, revocations, clock, () -> clock.getAsLong() - longest);
         authority = new AccountAuthority(tenants, revocations, new DocumentRights(store, members));
         callers = new Callers(store, options, clock);
         throttle = new LoginThrottle(clock);
-        providers = new ProviderRoutes(store, options, callers, throttle, clock);
+        providers = new ProviderRoutes(store, secrets, options, callers, throttle, clock);
         passwords = new Passwords(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), memoryKib);
     }
 
@@ -128,7 +130,7 @@ public final class Accounts implements AutoCloseable {
      * @param home path of the page to which users return unless they name another one
      */
     public RedirectLogin redirectLogin(String path, String home) {
-        return new RedirectLogin(store, options, callers, clock, path, home);
+        return new RedirectLogin(store, secrets, options, callers, clock, path, home);
     }
 
     /**
@@ -229,7 +231,8 @@ public final class Accounts implements AutoCloseable {
                 new DocumentMemberRoutes(store, members, authority, callers, clock), all::conflict, endpoints, clock);
         AccountAccess access = new AccountAccess(store, members, authority, callers,
                 new TokenCheck(all, System::currentTimeMillis), all::conflict);
-        return new AccountRoutes(access, callers, users, ofTenants);
+        return new AccountRoutes(access, callers, users, ofTenants,
+                new PasswordResets(store, secrets, options, callers, passwords, throttle));
     }
 
     /** Stops the threads. Does not close the database. */

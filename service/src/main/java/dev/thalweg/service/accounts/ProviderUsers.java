@@ -22,19 +22,19 @@ final class ProviderUsers {
     /**
      * Returns the user with a profile.
      *
-     * @param invitation its secret, or null
+     * @param hash of an invitation, or null
      * @throws AccountException if a new user needs an invitation, or if the invitation is not valid
      */
-    User find(String provider, ProviderClient.Profile profile, @Nullable String invitation)
+    User find(String provider, ProviderClient.Profile profile, @Nullable String hash)
             throws AccountException, SQLException {
         Identity identity = new Identity(provider, profile.subject());
         User user = store.user(identity);
-        String hash = invitation == null ? null : Secrets.hash(invitation);
         if (user == null) {
             if (hash == null && !options.registration()) {
                 throw new AccountException(403, "Registration needs an invitation");
             }
-            user = new User(Secrets.USER + Secrets.id(), UserRoutes.shortened(profile.name()), null, clock.getAsLong());
+            user = new User(Secrets.USER + Secrets.id(), UserRoutes.shortened(profile.name().get()), null,
+                    clock.getAsLong());
             if (store.addUser(user, null, identity, hash, clock.getAsLong()) != Added.OK) {
                 throw UserRoutes.notInvited();
             }

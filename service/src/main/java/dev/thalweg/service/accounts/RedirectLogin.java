@@ -5,6 +5,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.service.accounts.AccountStore.User;
+import dev.thalweg.service.accounts.OneTimeSecrets.Purpose;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -20,24 +21,17 @@ import org.jspecify.annotations.Nullable;
  * page to which the user returns receives the session token as the parameter {@code token} of its URL. Blocks.
  */
 public final class RedirectLogin {
-    private static final System.Logger LOG = System.getLogger(RedirectLogin.class.getName());
     private static final String COOKIE = "thalweg-login";
-    private static final long LOGIN_MILLIS = 600_000;
     /* URLs may end up in logs and histories. */
     private static final long URL_SESSION_MILLIS = 900_000;
 
+    private final OneTimeSecrets secrets;
     private final AccountOptions options;
     private final ProviderUsers users;
     private final Sessions sessions;
     private final Callers callers;
-    private final LongSupplier clock;
     private final String home;
     private final Map<String, ProviderClient> clients = new LinkedHashMap<>();
-    private final Map<String, Begun> begun = ProviderRoutes.bounded();
-
-    /** @param page null for the service's own page, which uses a cookie */
-    private record Begun(String provider, ProviderClient.Attempt attempt, @Nullable URI page, String ticketHash,
-            long expires) {}
 
     /** Why a login failed. */
     public enum Problem {
@@ -62,12 +56,12 @@ public final class RedirectLogin {
      * @param path of the routes, to which {@code /PROVIDER/callback} is appended for the provider
      * @param home path of the service's own page
      */
-    RedirectLogin(AccountStore store, AccountOptions options, Callers callers, LongSupplier clock, String path,
-            String home) {
+    RedirectLogin(AccountStore store, OneTimeSecrets secrets, AccountOptions options, Callers callers,
+            LongSupplier clock, String path, String home) {
         this.home = home;
         this.options = options;
         this.callers = callers;
-        this.clock = clock;
+        this.secrets = secrets;
         users = new ProviderUsers(store, options, clock);
         sessions = new Sessions(store, options, clock);
         for (LoginProvider provider : options.providers()) {
@@ -95,33 +89,25 @@ public final class RedirectLogin {
         URI allowed = page == null ? null : ProviderRoutes.allowed(options, page);
         ProviderClient.Attempt attempt = ProviderClient.Attempt.create();
         String ticket = Secrets.secret("");
-        URI login;
+        URI login = client.loginPage(attempt);
         try {
-            login = client.loginPage(attempt);
-        } catch (IOException | GeneralException e) {
-            LOG.log(System.Logger.Level.WARNING, "The login provider " + provider + " failed", e);
-            throw new AccountException(502, "The login provider '" + provider + "' does not respond", 5);
+            new StartedLogin(provider, attempt, allowed, null, Secrets.hash(ticket)).store(secrets,
+                    Purpose.REDIRECT_LOGIN);
+        } catch (SQLException e) {
+            throw Responses.unavailable(e);
         }
-        synchronized (begun) {
-            begun.put(attempt.state().getValue(), new Begun(provider, attempt, allowed, Secrets.hash(ticket),
-                    clock.getAsLong() + LOGIN_MILLIS));
-        }
-        return redirect(login.toString()).withHeader("set-cookie", cookie(ticket, LOGIN_MILLIS / 1000));
+        return redirect(login.toString()).withHeader("set-cookie",
+                cookie(ticket, Purpose.REDIRECT_LOGIN.time().toSeconds()));
     }
 
     /** Receives a user from a provider. */
     public Result complete(Request request, String provider) throws SQLException {
-        Begun login;
-        synchronized (begun) {
-            login = begun.remove(request.query().getOrDefault("state", ""));
-        }
+        StartedLogin login = StartedLogin.take(secrets, Purpose.REDIRECT_LOGIN, request);
         ProviderClient client = clients.get(provider);
-        if (login == null || client == null || !login.provider().equals(provider)
-                || login.expires() <= clock.getAsLong()) {
+        if (login == null || client == null || !login.provider().equals(provider)) {
             return new Result.Failure(Problem.UNKNOWN_LOGIN, "This login has expired; start again");
         }
-        String code = request.query().get("code");
-        if (code == null) {
+        if (!request.query().containsKey("code")) {
             String error = request.query().getOrDefault("error", "The login was cancelled");
             return new Result.Failure(Problem.REJECTED, request.query().getOrDefault("error_description", error));
         }
@@ -131,7 +117,7 @@ public final class RedirectLogin {
             return new Result.Failure(Problem.UNKNOWN_LOGIN, "This login was started elsewhere; start again");
         }
         try {
-            User user = users.find(provider, client.profile(login.attempt(), code), null);
+            User user = users.find(provider, client.profile(login.attempt(), request.query()), null);
             URI page = login.page();
             Sessions.Started session = page == null ? sessions.start(request, user)
                     : sessions.start(request, user, URL_SESSION_MILLIS);
@@ -142,8 +128,7 @@ public final class RedirectLogin {
             URI page = login.page() == null ? options.address(home) : login.page();
             return new Result.Redirect(redirect(with(page, "error", "not_authorized")));
         } catch (IOException | GeneralException | ProtocolException e) {
-            LOG.log(System.Logger.Level.WARNING, "A login with " + provider + " failed", e);
-            return new Result.Failure(Problem.FAILED, "The login with " + provider + " failed");
+            return new Result.Failure(Problem.FAILED, client.failed(e));
         }
     }
 

@@ -58,10 +58,15 @@ final class Responses {
         } catch (ProtocolException e) {
             return CompletableFuture.completedFuture(error(new AccountException(400, String.valueOf(e.getMessage()))));
         } catch (SQLException e) {
-            LOG.log(System.Logger.Level.ERROR, "The database of accounts failed", e);
-            return CompletableFuture.completedFuture(error(new AccountException(503,
-                    "Accounts are not available at the moment; try again in " + RETRY_SECONDS + " s", RETRY_SECONDS)));
+            return CompletableFuture.completedFuture(error(unavailable(e)));
         }
+    }
+
+    /** Logs a failure of the database, and returns the error for the caller. */
+    static AccountException unavailable(SQLException cause) {
+        LOG.log(System.Logger.Level.ERROR, "The database of accounts failed", cause);
+        return new AccountException(503, "Accounts are not available at the moment; try again in " + RETRY_SECONDS
+                + " s", RETRY_SECONDS);
     }
 
     private static Response error(AccountException e) {

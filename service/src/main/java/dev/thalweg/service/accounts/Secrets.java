@@ -15,6 +15,8 @@ public final class Secrets {
     static final String USER = "usr_";
     /** Begins every invitation. */
     static final String INVITATION = "inv_";
+    /** Begins every code that resets a password. */
+    static final String RESET = "res_";
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int ID_BYTES = 12;

@@ -119,6 +119,11 @@ final class SqlAccountStore implements AccountStore {
     }
 
     @Override
+    public void setName(String userId, String name) throws SQLException {
+        database.run(work -> work.update("UPDATE account_user SET name = ? WHERE id = ?", name, userId));
+    }
+
+    @Override
     public void setPassword(String userId, String password) throws SQLException {
         database.run(work -> work.update("UPDATE account_user SET password = ? WHERE id = ?", password, userId));
     }

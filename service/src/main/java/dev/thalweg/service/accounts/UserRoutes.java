@@ -70,6 +70,7 @@ final class UserRoutes {
                 .add("GET", "/callback", ANYONE, call -> providers.callback(call.request()))
                 .add("POST", "/logout", USER, now(call -> logout(call.request(), call.user())))
                 .add("GET", "/me", USER, now(call -> me(call.user().user())))
+                .add("PATCH", "/me", USER, now(call -> rename(call.request(), call.user().user())))
                 .add("POST", "/password", USER, call -> changePassword(call.request(), call.user()))
                 .add("GET", "/sessions", USER, now(call -> sessions(call.user())))
                 .add("DELETE", "/sessions/{session}", USER, now(this::endSession))
@@ -186,6 +187,12 @@ final class UserRoutes {
         return Responses.ok(JsonObject.builder().put("user", json(user))
                 .put("tenants", new JsonArray(store.memberships(user.id()).stream().map(UserRoutes::tenant).toList()))
                 .put("guestOf", new JsonArray(hosts)));
+    }
+
+    private Response rename(Request request, User user) throws ProtocolException, SQLException {
+        String name = name(request.json().string("name"));
+        store.setName(user.id(), name);
+        return me(new User(user.id(), name, user.email(), user.created(), user.administrator()));
     }
 
     private static JsonValue tenant(Member member) {

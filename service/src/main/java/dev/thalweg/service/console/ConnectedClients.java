@@ -2,8 +2,8 @@ package dev.thalweg.service.console;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.ArrayList;
@@ -19,9 +19,7 @@ public final class ConnectedClients implements ServerMonitor {
     /** @param since when it connected, in milliseconds since 1970 */
     private record Connection(DocumentKey document, String clientId, Client client, long since) {
         JsonObject toJson() {
-            return JsonObject.builder().put("tenant", document.tenantId()).put("document", document.documentId())
-                    .put("id", clientId).put("user", userName(client)).put("mode", client.mode().wireName())
-                    .put("summarizer", client.summarizer()).put("since", since).build();
+            return describe(document, clientId, client.user(), client.mode(), client.summarizer(), since);
         }
     }
 
@@ -42,7 +40,7 @@ public final class ConnectedClients implements ServerMonitor {
     public void joined(DocumentKey document, String clientId, Client client) {
         Connection connection = new Connection(document, clientId, client, System.currentTimeMillis());
         synchronized (names) {
-            names.put(clientId, userName(client));
+            names.put(clientId, userName(client.user()));
         }
         documents.compute(document, (key, known) -> {
             Map<String, Connection> all = known == null ? new ConcurrentHashMap<>() : known;
@@ -66,8 +64,17 @@ public final class ConnectedClients implements ServerMonitor {
         }
     }
 
-    private static String userName(Client client) {
-        return client.user().get("name") instanceof JsonString name ? name.value() : client.userId();
+    private static String userName(JsonObject user) {
+        return user.get("name") instanceof JsonString name ? name.value()
+                : user.get("id") instanceof JsonString id ? id.value() : "";
+    }
+
+    /** Returns a connection as the routes of the console show it. */
+    static JsonObject describe(DocumentKey document, String clientId, JsonObject user, ConnectionMode mode,
+            boolean summarizer, long since) {
+        return JsonObject.builder().put("tenant", document.tenantId()).put("document", document.documentId())
+                .put("id", clientId).put("user", userName(user)).put("mode", mode.wireName())
+                .put("summarizer", summarizer).put("since", since).build();
     }
 
     /** Returns the ids of the clients of a document, sorted. */
@@ -87,7 +94,7 @@ public final class ConnectedClients implements ServerMonitor {
     }
 
     /** Returns the clients of some documents, the latest first. */
-    List<JsonValue> list(Predicate<DocumentKey> wanted, int limit) {
+    List<JsonObject> list(Predicate<DocumentKey> wanted, int limit) {
         List<Connection> found = new ArrayList<>();
         documents.forEach((document, clients) -> {
             if (wanted.test(document)) {
@@ -95,6 +102,6 @@ public final class ConnectedClients implements ServerMonitor {
             }
         });
         found.sort(Comparator.comparingLong(Connection::since).reversed().thenComparing(Connection::clientId));
-        return found.stream().limit(limit).map(connection -> (JsonValue) connection.toJson()).toList();
+        return found.stream().limit(limit).map(Connection::toJson).toList();
     }
 }

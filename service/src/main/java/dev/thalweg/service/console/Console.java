@@ -10,6 +10,7 @@ import dev.thalweg.server.http.internal.route.DeclaredRoutes;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.console.internal.OtherNodes;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -37,11 +38,13 @@ public final class Console implements AutoCloseable {
     private final Accounts accounts;
     private final Activity activity = new Activity();
     private final ConnectedClients clients = new ConnectedClients();
+    private final Connections connections = new Connections(clients);
     private final LocalFirstDocuments localFirst = new LocalFirstDocuments();
     private final OpenDocuments documents;
     private final DocumentRoutes ofDocuments;
     private final ConsoleRoutes routes;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Console::thread);
+    /* Responses to other nodes wait for the database, and must not delay measurements. */
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, Console::thread);
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Console::thread);
 
     /**
@@ -51,9 +54,9 @@ public final class Console implements AutoCloseable {
     public Console(Accounts accounts, ManagedStore store, Set<String> configured) {
         this.accounts = accounts;
         documents = new OpenDocuments(store);
-        ofDocuments = new DocumentRoutes(accounts, store, documents, clients);
-        routes = new ConsoleRoutes(accounts, store, Set.copyOf(configured), activity, clients, ofDocuments,
-                localFirst);
+        ofDocuments = new DocumentRoutes(accounts, store, documents, clients, connections);
+        routes = new ConsoleRoutes(accounts, store, Set.copyOf(configured), activity, clients, connections,
+                ofDocuments, localFirst);
     }
 
     private record Endpoint(List<Route> routes, HttpEndpoint checked) implements HttpEndpoint, DeclaredRoutes {
@@ -71,6 +74,7 @@ public final class Console implements AutoCloseable {
 
     /** Returns settings with the pages and routes of the console, which also observes the service from now on. */
     public ServerSettings addTo(ServerSettings settings) {
+        routes.developmentKey(settings.options().tenants().hasDevelopmentKey());
         return settings.withEndpoint(PAGES, new ConsolePages())
                 .withEndpoint(ROUTES, new Endpoint(routes.routes(), accounts.endpoint(routes, threads)))
                 .withMonitor(ServerMonitor.of(List.of(settings.monitor(), activity, clients)));
@@ -93,9 +97,17 @@ public final class Console implements AutoCloseable {
     /** Starts to measure a service. */
     public void observe(ThalwegServer server) {
         ofDocuments.use(server);
+        connections.use(server);
         var unused = timer.scheduleAtFixedRate(() -> activity.sample(server), 0, Activity.INTERVAL_SECONDS,
                 TimeUnit.SECONDS);
         var unusedClosing = timer.scheduleAtFixedRate(documents::closeUnused, 1, 1, TimeUnit.MINUTES);
+    }
+
+    /** Shows the connections of the other nodes of a cluster, too, and shows them those of this one. */
+    public void share(OtherNodes nodes) {
+        connections.use(nodes);
+        var unused = timer.scheduleWithFixedDelay(() -> nodes.respond(connections::respond), 0,
+                OtherNodes.INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

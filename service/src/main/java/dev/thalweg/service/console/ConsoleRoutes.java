@@ -33,7 +33,6 @@ import java.util.TreeMap;
 /** The routes of the console. Everyone sees only the tenants that they manage. */
 final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     private static final System.Logger LOG = System.getLogger(ConsoleRoutes.class.getName());
-    private static final int MAX_CLIENTS = 500;
     private static final int RETRY_SECONDS = 5;
 
     private final RouteTable<ConsoleCall.Handler> table = new RouteTable<>(ADMIN_OF_ANY_TENANT, TENANT_ADMIN,
@@ -43,11 +42,15 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     private final Set<String> configured;
     private final Activity activity;
     private final ConnectedClients clients;
+    private final Connections connections;
     private final DocumentSearch search;
     private final LocalFirstDocuments localFirst;
+    private volatile boolean developmentKey;
 
     ConsoleRoutes(Accounts accounts, ManagedStore store, Set<String> configured, Activity activity,
-            ConnectedClients clients, DocumentRoutes documents, LocalFirstDocuments localFirst) {
+            ConnectedClients clients, Connections connections, DocumentRoutes documents,
+            LocalFirstDocuments localFirst) {
+        this.connections = connections;
         this.accounts = accounts;
         this.store = store;
         this.configured = configured;
@@ -64,6 +67,11 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
                 .add("GET", "/local-first", ADMIN_OF_ANY_TENANT, this::findLocalFirst)
                 .add("GET", "/local-first/{tenant}/{document}", TENANT_ADMIN, this::showLocalFirst);
         documents.addTo(table);
+    }
+
+    /** Sets whether the service accepts tokens that are signed with the public key of the development tenant. */
+    void developmentKey(boolean valid) {
+        developmentKey = valid;
     }
 
     @Override
@@ -128,9 +136,9 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
                 .build());
     }
 
-    private Response clients(Permissions permissions) {
-        return Response.json(200, JsonObject.of("clients", new JsonArray(clients.list(
-                document -> permissions.manages(document.tenantId()), MAX_CLIENTS))));
+    private Response clients(Permissions permissions) throws SQLException, ProtocolException {
+        return Response.json(200,
+                connections.ofTenants(permissions.administrator() ? null : names(permissions).keySet()));
     }
 
     private Response findLocalFirst(ConsoleCall call) throws SQLException, StoreException {
@@ -170,6 +178,7 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
         List<JsonValue> visible = new ArrayList<>();
         names(permissions).forEach((id, name) -> visible.add(JsonObject.builder().put("id", id).put("name", name)
                 .put("configured", configured.contains(id)).put("clients", clients.count(id)).build()));
-        return Response.json(200, JsonObject.of("tenants", new JsonArray(visible)));
+        return Response.json(200, JsonObject.of("tenants", new JsonArray(visible), "developmentKey",
+                JsonValue.of(developmentKey)));
     }
 }

@@ -48,10 +48,13 @@ final class DocumentRoutes {
     private final ManagedStore store;
     private final OpenDocuments opened;
     private final ConnectedClients clients;
+    private final Connections connections;
     private volatile @Nullable ThalwegServer server;
 
-    DocumentRoutes(Accounts accounts, ManagedStore store, OpenDocuments opened, ConnectedClients clients) {
+    DocumentRoutes(Accounts accounts, ManagedStore store, OpenDocuments opened, ConnectedClients clients,
+            Connections connections) {
         this.accounts = accounts;
+        this.connections = connections;
         this.store = store;
         this.opened = opened;
         this.clients = clients;
@@ -68,6 +71,7 @@ final class DocumentRoutes {
                 .addAudited("DELETE", document, TENANT_ADMIN, call -> delete(call.document()))
                 .addAudited("DELETE", "/local-first/{tenant}/{document}", TENANT_ADMIN,
                         call -> deleteLocalFirst(call.document()))
+                .addAudited("DELETE", document + "/clients/{client}", TENANT_ADMIN, this::disconnect)
                 .add("GET", document + "/contents", TENANT_ADMIN, this::current)
                 .add("GET", document + "/operations", TENANT_ADMIN, call -> operations(call.request(), call.document()))
                 .add("GET", document + "/summaries", TENANT_ADMIN, call -> summaries(call.document()))
@@ -83,11 +87,16 @@ final class DocumentRoutes {
         return header;
     }
 
-    private Response details(DocumentKey document) throws AccountException, StoreException {
+    private Response details(DocumentKey document)
+            throws AccountException, ProtocolException, SQLException, StoreException {
         DocumentStore.Header header = existing(document);
-        return Response.json(200, JsonObject.builder().put("created", header.created())
-                .put("sequenceNumber", header.headSequenceNumber())
-                .put("clients", new JsonArray(clients.list(document::equals, Integer.MAX_VALUE))).build());
+        return Response.json(200, connections.of(document).with("created", JsonValue.of(header.created()))
+                .with("sequenceNumber", JsonValue.of(header.headSequenceNumber())));
+    }
+
+    private Response disconnect(ConsoleCall call) throws AccountException, ProtocolException, SQLException {
+        connections.close(call.document(), call.match().parameter("client"));
+        return Response.json(200, JsonObject.EMPTY);
     }
 
     private Response current(ConsoleCall call) throws AccountException, ProtocolException, StoreException {

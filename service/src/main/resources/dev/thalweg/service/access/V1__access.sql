@@ -72,3 +72,13 @@ CREATE TABLE account_node (
     revision BIGINT NOT NULL,
     seen BIGINT NOT NULL
 );
+
+-- Requests of the console to the other nodes of a cluster, with an empty node, and their responses, as JSON. Backups and
+-- copies leave it out.
+CREATE TABLE account_console (
+    id TEXT NOT NULL,
+    node TEXT NOT NULL,
+    body TEXT NOT NULL,
+    created BIGINT NOT NULL,
+    PRIMARY KEY (id, node)
+);

@@ -1,4 +1,4 @@
-/* The user's own account: roles, password and sessions. */
+/* The user's own account: roles, name, password and sessions. */
 import { get, path, post, request } from "./api.js";
 import { date, field, form, h, table } from "./dom.js";
 
@@ -21,6 +21,12 @@ export async function accountView(at) {
       "This console is for administrators, and for owners and admins of tenants. You open documents with the applications of your tenants."),
     tenants.length > 0 && table("Your tenants", [
       { title: "Tenant", cell: ({ name }) => name }, { title: "Your role", cell: ({ role }) => role }], tenants)),
+  h("section", null, h("h2", null, "Name"),
+    form([field("Your name", { name: "name", value: user.name, required: true, maxlength: 100, autocomplete: "name" }, null, "Other users see it")],
+      "Change name", async (values) => {
+        at.session.user = (await request("PATCH", "accounts/me", values)).user;
+        await at.reload();
+      }, { class: "filter" })),
   user.email && h("section", null, h("h2", null, "Password"),
     form([field("Current password", { name: "current", type: "password", required: true, autocomplete: "current-password" }),
       field("New password", { name: "password", type: "password", required: true, minlength: 10, maxlength: 200, autocomplete: "new-password" }, null, "At least 10 characters")],

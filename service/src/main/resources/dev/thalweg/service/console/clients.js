@@ -1,27 +1,39 @@
 /* The connected clients. */
-import { get, poll } from "./api.js";
+import { get, path, poll, request } from "./api.js";
 import { documentAddress } from "./documents.js";
-import { date, h, table } from "./dom.js";
+import { confirmed, count, date, h, table } from "./dom.js";
+
+/** Returns the address of the document of a connection. */
+export const addressOf = ({ tenant, document, localFirst }) =>
+  (localFirst ? `#/${path("local-first", tenant, document)}` : documentAddress(tenant, document));
+
+const close = ({ tenant, document, id, user }) => confirmed(`Close the connection of ${user || "this user"}?`,
+  "The client connects again, and loses no edits. To keep a user out, withdraw their access.", null, "Close connection",
+  () => request("DELETE", `console/${path("documents", tenant, document, "clients", id)}`));
 
 export const clientTable = (clients, documents = true) => table("Connected clients", [
   { title: "User", cell: ({ user, summarizer }) => [user || "Unnamed", summarizer && h("code", null, "summarizer")] },
   ...(documents ? [
-    { title: "Document", cell: ({ tenant, document }) => h("a", { href: documentAddress(tenant, document) }, document) },
+    { title: "Document", cell: (client) => [h("a", { href: addressOf(client) }, client.document), client.localFirst && [" ", h("code", null, "local-first")]] },
     { title: "Tenant", cell: ({ tenant }) => h("code", null, tenant) }] : []),
   { title: "Access", cell: ({ mode }) => (mode === "write" ? "edits" : "reads") },
   { title: "Connected", cell: ({ since }) => date(since) },
   { title: "Connection", cell: ({ id }) => h("code", null, id.slice(0, 8)) },
+  { title: "", plain: true, cell: (client) => h("button", { type: "button", onclick: () => close(client) }, "Close…") },
 ], clients, "No clients are connected.");
 
 export async function clientsView(at) {
   const shown = h("div");
   let last = "";
   await poll(at.signal, 2000, async () => {
-    const { clients } = await get("console/clients", at.signal);
-    const text = JSON.stringify(clients);
-    if (text !== last) shown.replaceChildren(clientTable(clients));
+    const { clients, silentNodes } = await get("console/clients", at.signal);
+    const text = JSON.stringify([clients, silentNodes]);
+    if (text !== last) {
+      shown.replaceChildren(silentNodes ? h("p", { class: "error" }, `The connections of ${count(silentNodes, "node")} are missing: there was no response.`) : "",
+        clientTable(clients));
+    }
     last = text;
   }, at.report);
   return [h("section", null, h("h1", null, "Clients"),
-    h("p", { class: "lead" }, "Connections to documents of this service, the latest first. A user can have several."), shown)];
+    h("p", { class: "lead" }, "The latest 500 connections to documents of both kinds. A user can have several."), shown)];
 }

@@ -1,7 +1,7 @@
 /* The console: session, menu, and which view is shown. The address of a view is in the fragment: #/documents/acme/plan. */
 import { RequestError, get, post } from "./api.js";
 import { h } from "./dom.js";
-import { completeLogin, invitationView, linkView, loginView } from "./login.js";
+import { completeLogin, invitationView, linkView, loginView, resetView } from "./login.js";
 import { accountView } from "./account.js";
 import { clientsView } from "./clients.js";
 import { documentView } from "./document.js";
@@ -42,8 +42,12 @@ const decode = (text) => {
 
 async function load() {
   const me = await get("accounts/me");
-  session = { ...me, managed: me.tenants.filter(({ role }) => role === "owner" || role === "admin") };
+  const { developmentKey } = me.user.administrator ? await get("console/tenants").catch(() => ({})) : {};
+  session = { ...me, developmentKey, managed: me.tenants.filter(({ role }) => role === "owner" || role === "admin") };
 }
+
+const developmentWarning = () => h("section", { class: "notice" }, h("p", { class: "error", role: "note" },
+  "The key of the development tenant 'tinylicious' is public: everyone who reaches this service can create, read and edit that tenant's documents. Start the service with --no-development-tenant, and without that key."));
 
 function drawMenu(current) {
   menu.replaceChildren(session ? h("ul", null, Object.entries(VIEWS).filter(([, view]) => allowed(view) && !view.within)
@@ -86,13 +90,18 @@ async function show() {
   leaving.abort();
   leaving = new AbortController();
   const { signal } = leaving;
-  const [, link, text] = /^#(code|invitation|login|login-error)=(.+)$/.exec(location.hash) ?? [];
+  const [, link, text] = /^#(code|reset|invitation|login|login-error)=(.+)$/.exec(location.hash) ?? [];
   const secret = link && decode(text);
   let problem = link === "login-error" ? secret : "";
   status.textContent = "";
   if (link === "code") {
     drawMenu();
     draw("Welcome", linkView(secret, start));
+    return;
+  }
+  if (link === "reset") {
+    drawMenu();
+    draw("New password", resetView(secret, start));
     return;
   }
   if (link === "login") {
@@ -129,7 +138,7 @@ async function show() {
   const at = { path: name === path[0] ? path : [name], session, signal, report, title: VIEWS[name].title, reload: show };
   try {
     const nodes = await VIEWS[name].view(at);
-    if (!signal.aborted) draw(at.title, nodes);
+    if (!signal.aborted) draw(at.title, at.session.developmentKey ? [developmentWarning(), ...nodes] : nodes);
   } catch (error) {
     if (signal.aborted) return;
     if (error.status === 401) report(error);

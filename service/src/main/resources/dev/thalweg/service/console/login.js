@@ -1,4 +1,4 @@
-/* The pages before a session: login, the operator's one-time link, and invitations. */
+/* The pages before a session: login, the operator's one-time link, password resets, and invitations. */
 import { get, path, post } from "./api.js";
 import { field, form, h } from "./dom.js";
 
@@ -35,7 +35,7 @@ export const loginView = (entered, problem) => page("Sign in", "Administrators m
       await post("accounts/login", { ...values, cookie: true });
       await entered();
     }), providers(),
-  h("p", { class: "note" }, "Forgotten password: run 'console-link' on the machine of the service."));
+  h("p", { class: "note" }, "Forgotten password: ask an administrator for a link. The operator can run 'console-link' on the machine of the service."));
 
 /** The page of a link with a one-time code. */
 export const linkView = (code, entered) => page("Administer this service",
@@ -49,6 +49,16 @@ export const linkView = (code, entered) => page("Administer this service",
     await entered();
   }, { class: "secondary" }),
   h("p", { class: "note" }, "Without an account, you need another link when this session ends."));
+
+/** The page of a link that resets a password. */
+export const resetView = (code, entered) => page("Choose a new password", "This link works once. Your sessions on other devices end.",
+  form([field("New password", NEW_PASSWORD, null, "At least 10 characters")], "Set password", async ({ password }) => {
+    const { email } = await post("accounts/password-reset", { code, password });
+    await post("accounts/login", { email, password, cookie: true }).catch((error) => {
+      throw new Error(`The password was set, but you are not signed in: ${error.message}`);
+    });
+    await entered();
+  }), h("p", { class: "note" }, h("a", { href: "#/" }, "Sign in")));
 
 /** The page of an invitation to a tenant, for a new user or for one who has signed in. */
 export const invitationView = (invitation, user, entered) => user

@@ -1,6 +1,6 @@
 /* The state of the service and charts of the last hour. */
 import { get, poll } from "./api.js";
-import { documentAddress } from "./documents.js";
+import { addressOf } from "./clients.js";
 import { count, h, number, svg, table, time } from "./dom.js";
 
 const HOUR = 3_600_000;
@@ -81,15 +81,15 @@ export async function overviewView(at) {
   /* The documents with most clients. */
   async function updateOpen() {
     const documents = new Map();
-    for (const { tenant, document, user } of (await get("console/clients", at.signal)).clients) {
-      const key = JSON.stringify([tenant, document]);
+    for (const { tenant, document, localFirst, user } of (await get("console/clients", at.signal)).clients) {
+      const key = JSON.stringify({ tenant, document, localFirst });
       documents.set(key, [...documents.get(key) ?? [], user || "unnamed"]);
     }
     const most = [...documents].sort((one, other) => other[1].length - one[1].length).slice(0, 8);
     if (last !== (last = JSON.stringify(most))) {
       open.replaceChildren(table("Open documents", [
-        { title: "Document", cell: ([key]) => h("a", { href: documentAddress(...JSON.parse(key)) }, JSON.parse(key)[1]) },
-        { title: "Tenant", cell: ([key]) => h("code", null, JSON.parse(key)[0]) },
+        { title: "Document", cell: ([key]) => h("a", { href: addressOf(JSON.parse(key)) }, JSON.parse(key).document) },
+        { title: "Tenant", cell: ([key]) => h("code", null, JSON.parse(key).tenant) },
         { title: "Clients", cell: ([, users]) => number(users.length) },
         { title: "Users", cell: ([, users]) => [...new Set(users)].slice(0, 6).join(", ") },
       ], most, "No document is open."));

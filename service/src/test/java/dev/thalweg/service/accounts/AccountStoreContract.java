@@ -2,6 +2,8 @@ package dev.thalweg.service.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.service.accounts.AccountStore.Added;
 import dev.thalweg.service.accounts.AccountStore.Changed;
 import dev.thalweg.service.accounts.AccountStore.Identity;
@@ -12,6 +14,7 @@ import dev.thalweg.service.accounts.AccountStore.Session;
 import dev.thalweg.service.accounts.AccountStore.SignedIn;
 import dev.thalweg.service.accounts.AccountStore.Tenant;
 import dev.thalweg.service.accounts.AccountStore.User;
+import dev.thalweg.service.accounts.OneTimeSecrets.Purpose;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +30,12 @@ abstract class AccountStoreContract {
     private static final User ADA = new User("u1", "Ada", "ada@example.org", 5);
     private static final User BOB = new User("u2", "Bob", null, 6);
     private static final Tenant ACME = new Tenant("acme", "Acme", List.of("one", "two"), 7);
+    private static final int LOGINS = 3;
 
     private DataSource source;
     private AccountStore store;
+    private OneTimeSecrets secrets;
+    private long time;
 
     /** Returns a database without tables of accounts. */
     abstract DataSource database() throws Exception;
@@ -39,6 +45,31 @@ abstract class AccountStoreContract {
         source = database();
         Database tables = Database.open(source);
         store = new SqlAccountStore(tables, new RevocationStore(tables, () -> 0));
+        secrets = new OneTimeSecrets(tables, () -> time, LOGINS);
+    }
+
+    @Test
+    void aSecretIsValidOnceForItsPurposeAndForALimitedTime() throws SQLException {
+        JsonObject contents = JsonObject.of("page", JsonValue.of("\0"));
+        secrets.add(Purpose.LOGIN, "early", null, contents);
+        time = secrets.add(Purpose.LOGIN, "late", null, contents) - 1;
+        assertThat(secrets.take(Purpose.LOGIN_CODE, "early")).isNull();
+        assertThat(secrets.take(Purpose.LOGIN, "early")).isEqualTo(new OneTimeSecrets.Entry(null, contents));
+        assertThat(secrets.take(Purpose.LOGIN, "early")).isNull();
+        time++;
+        assertThat(secrets.take(Purpose.LOGIN, "late")).isNull();
+    }
+
+    @Test
+    void forgetsTheOldestOfTooManyLoginsButNoSecretOfAUser() throws SQLException {
+        addUsers();
+        secrets.add(Purpose.LOGIN_CODE, "code", ADA.id(), JsonObject.EMPTY);
+        for (time = 0; time < LOGINS + 1; time++) {
+            secrets.add(Purpose.LOGIN, "state" + time, null, JsonObject.EMPTY);
+        }
+        assertThat(secrets.take(Purpose.LOGIN, "state0")).isNull();
+        assertThat(secrets.take(Purpose.LOGIN, "state1")).isNotNull();
+        assertThat(secrets.take(Purpose.LOGIN_CODE, "code")).isNotNull();
     }
 
     private void addUsers() throws SQLException {

@@ -2,6 +2,7 @@ package dev.thalweg.service.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.thalweg.service.accounts.TestService.Reply;
 import java.net.InetAddress;
@@ -129,6 +130,35 @@ class ProviderRoutesTest {
     void rejectsTokensOfAnotherLogin() throws Exception {
         provider.forgedNonce = "other";
         assertThat(land(begin("oidc"))).containsEntry("login-error", "The login with oidc failed");
+    }
+
+    @Test
+    void passesErrorsOfProvidersOn() throws Exception {
+        provider.otherSecret = true;
+        assertThat(land(begin("github"))).containsEntry("login-error",
+                "The login with github failed: incorrect_client_credentials (Wrong secret)");
+        Map.of("error=access_denied", "The login was cancelled", "error=invalid_scope",
+                "The login with oidc failed: invalid_scope", "code=1&iss=other",
+                "The login with oidc failed: the response is from the issuer other").forEach((query, message) -> {
+                    assertThat(assertDoesNotThrow(() -> returned(query))).containsEntry("login-error", message);
+                });
+    }
+
+    private Map<String, String> returned(String query) throws Exception {
+        String state = TestProvider.parameters(URI.create(begin("oidc").text("url")).getRawQuery()).get("state");
+        return TestProvider.parameters(follow(service.address() + "api/accounts/callback?state=" + state + "&" + query)
+                .substring(PAGE.length() + 1));
+    }
+
+    @Test
+    void namesAnIssuerThatDiffersFromTheConfiguredOne() throws Exception {
+        service.close();
+        provider.issuerPath = "/{tenantid}/v2.0";
+        open(true);
+        assertThat(service.call("POST", "/login/oidc", "", "{'redirect':'" + PAGE + "'}").is(502).text("message"))
+                .contains("its issuer is " + provider.address() + "/{tenantid}/v2.0", "directory");
+        provider.issuerPath = "";
+        assertThat(userName("oidc")).startsWith("Ada Lovelace ");
     }
 
     @Test

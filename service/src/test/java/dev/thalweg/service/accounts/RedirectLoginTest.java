@@ -122,7 +122,17 @@ class RedirectLoginTest {
         Request forged = returning(logins.start("github", PAGE));
         assertThat(logins.complete(request(Map.of("state", forged.query().get("state"), "code", "wrong"),
                 forged.headers().get("cookie")), "github"))
-                .isEqualTo(new Result.Failure(Problem.FAILED, "The login with github failed"));
+                .isEqualTo(new Result.Failure(Problem.FAILED,
+                        "The login with github failed: invalid_request (incorrect request)"));
+    }
+
+    @Test
+    void aLoginIsCompletedByAnotherService() throws Exception {
+        Request request = returning(logins.start("github", PAGE));
+        service.close();
+        open(true);
+        assertThat(logins.complete(request, "github")).isInstanceOfSatisfying(Result.Redirect.class,
+                redirect -> assertThat(header(redirect.response(), "location")).startsWith(PAGE + "&token=ses_"));
     }
 
     @Test

@@ -36,12 +36,17 @@ final class TestProvider implements AutoCloseable {
     private final Map<String, Map<String, String>> logins = new ConcurrentHashMap<>();
     /* Replaces the nonce in ID tokens, or empty. */
     volatile String forgedNonce = "";
+    /* Follows the address in the issuer that the configuration names. */
+    volatile String issuerPath = "";
+    /* Whether GitHub's route knows another secret. */
+    volatile boolean otherSecret;
 
     TestProvider() throws Exception {
         route("/.well-known/openid-configuration", (exchange, parameters) -> """
-                {"issuer":"ISSUER","authorization_endpoint":"ISSUER/authorize","token_endpoint":"ISSUER/token",
+                {"issuer":"ISSUERPATH","authorization_endpoint":"ISSUER/authorize","token_endpoint":"ISSUER/token",
                 "jwks_uri":"ISSUER/keys","response_types_supported":["code"],"subject_types_supported":["public"],
-                "id_token_signing_alg_values_supported":["RS256"]}""".replace("ISSUER", address()));
+                "id_token_signing_alg_values_supported":["RS256"]}""".replace("ISSUER", address())
+                .replace("PATH", issuerPath));
         route("/keys", (exchange, parameters) -> new JWKSet(key.toPublicJWK()).toString());
         route("/authorize", this::authorize);
         route("/login/oauth/authorize", this::authorize);
@@ -60,6 +65,9 @@ final class TestProvider implements AutoCloseable {
             return "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"id_token\":\"" + token.serialize() + "\"}";
         });
         route("/login/oauth/access_token", (exchange, parameters) -> {
+            if (otherSecret) {
+                return "{\"error\":\"incorrect_client_credentials\",\"error_description\":\"Wrong\\nsecret\"}";
+            }
             require(SECRET.equals(parameters.get("client_secret")));
             redeem(parameters);
             return "{\"access_token\":\"gho_1\",\"token_type\":\"bearer\",\"scope\":\"\"}";

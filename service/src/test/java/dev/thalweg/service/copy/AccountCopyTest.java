@@ -83,7 +83,7 @@ class AccountCopyTest {
                 tables.add(table.getString("TABLE_NAME"));
             }
         }
-        tables.removeAll(List.of("account_history", "account_addition_history", "account_node"));
+        tables.removeAll(List.of("account_history", "account_addition_history", "account_node", "account_console"));
         assertThat(tables).containsExactlyInAnyOrderElementsOf(AccountTables.ALL);
     }
 }

@@ -59,8 +59,10 @@ final class AccountArguments {
     }
 
     private static LoginProvider provider(String name, String client, Map<String, String> environment) {
-        String variable = SECRET + name.toUpperCase(Locale.ROOT);
-        String secret = environment.get(variable);
+        String literal = SECRET + name.toUpperCase(Locale.ROOT);
+        // Shells cannot export a name with a dash, but containers can have one.
+        String variable = literal.replace('-', '_');
+        String secret = environment.getOrDefault(variable, environment.get(literal));
         if (secret == null) {
             throw new IllegalArgumentException("--login " + name + " needs the client's secret in " + variable);
         }

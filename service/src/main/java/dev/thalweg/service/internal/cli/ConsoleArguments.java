@@ -5,13 +5,18 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.console.ConnectedClients;
 import dev.thalweg.service.console.Console;
+import dev.thalweg.service.console.internal.OtherNodes;
 import dev.thalweg.service.internal.Shutdown;
 import dev.thalweg.service.internal.Shutdown.Part;
 import java.net.URI;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -63,6 +68,13 @@ final class ConsoleArguments {
     void started(ThalwegServer server) {
         if (console != null) {
             console.observe(server);
+        }
+    }
+
+    /** Called if the service is a node of a cluster. */
+    void share(DataSource tables, IntSupplier nodes) throws SQLException {
+        if (console != null) {
+            console.share(new OtherNodes(Database.open(tables), nodes, Duration.ofSeconds(3)));
         }
     }
 

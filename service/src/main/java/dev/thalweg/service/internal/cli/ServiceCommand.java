@@ -213,6 +213,7 @@ public final class ServiceCommand {
                 shutdown.run();
             }, "thalweg-stop"));
             if (node != null && started.tables != null) {
+                console.share(started.tables, node::nodes);
                 node.join(started.tables).toCompletableFuture().join();
             }
             endpoint.ready();

@@ -63,6 +63,13 @@ final class AccountBodies {
                     optional("email", TEXT, "With which the operator logs in later."),
                     optional("password", TEXT, "Needed with an email address."), optional("name", TEXT, ""), COOKIE)),
             new Definition("PasswordChange", "A new password.", object(required("current", TEXT, ""), PASSWORD)),
+            new Definition("ResetCode", "A code with which a user sets a new password, once.", object(
+                    required("code", TEXT, ""), EXPIRES,
+                    optional("link", TEXT, "A page of the console that uses it, if the service has a public URL."))),
+            new Definition("PasswordReset", "A new password and the code that permits it.",
+                    object(required("code", TEXT, ""), PASSWORD)),
+            new Definition("ResetAccount", "The account whose password was set.",
+                    object(required("email", TEXT, "With which the user logs in."))),
             new Definition("Sessions", "The sessions of a user.", object(required("sessions", object(ID,
                     required("client", TEXT, "The program that logged in."), CREATED, EXPIRES,
                     required("current", BOOLEAN, "Whether it sent the request.")).list(), ""))),

@@ -21,6 +21,8 @@ final class ConsoleBodies {
     private static final Member TIME = required("time", NUMBER, "Milliseconds since 1970.");
     private static final Member SEQUENCE_NUMBER = required("sequenceNumber", INTEGER, "");
     private static final Member CONNECTED = required("clients", INTEGER, "The number of connected clients.");
+    private static final Member SILENT = optional("silentNodes", INTEGER,
+            "The number of nodes whose connections are missing, because they did not respond.");
     private static final Member CLIENTS = required("clients", ref("ConnectedClient").list(), "");
 
     static final List<Definition> ALL = List.of(
@@ -36,19 +38,21 @@ final class ConsoleBodies {
                     object(ID, required("name", TEXT, ""),
                             required("configured", BOOLEAN, "Whether it is set in the configuration."), CONNECTED)
                             .list(),
-                    ""))),
+                    ""), optional("developmentKey", BOOLEAN, "Whether the development tenant's public key is valid."))),
             new Definition("Usage", "What a tenant has stored.", object(required("documents", INTEGER, ""),
                     required("bytes", INTEGER, "Approximately."))),
             new Definition("ConnectedClient", "A connection.", object(TENANT, required("document", TEXT, ""), ID,
                     required("user", TEXT, "The name of the user."), required("mode", ref("ConnectionMode"), ""),
                     required("summarizer", BOOLEAN, "Whether it only writes summaries."),
-                    required("since", INTEGER, "Milliseconds since 1970."))),
-            new Definition("ConnectedClients", "Connections.", object(CLIENTS)),
+                    required("since", INTEGER, "Milliseconds since 1970."),
+                    optional("localFirst", BOOLEAN, "True if the document is local-first."))),
+            new Definition("ConnectedClients", "Connections.", object(CLIENTS, SILENT)),
             new Definition("FoundDocuments", "The results of a search.", object(required("documents",
                     object(TENANT, ID, CREATED, SEQUENCE_NUMBER, CONNECTED).list(), ""),
                     optional("next", object(required("in", TEXT, ""), required("after", TEXT, "")),
                             "Parameters for the next results."))),
-            new Definition("DocumentDetails", "A document and its clients.", object(CREATED, SEQUENCE_NUMBER, CLIENTS)),
+            new Definition("DocumentDetails", "A document and its clients.",
+                    object(CREATED, SEQUENCE_NUMBER, CLIENTS, SILENT)),
             new Definition("Contents", "The objects of a document.", object(SEQUENCE_NUMBER, optional("objects",
                     object(required("name", TEXT, ""), required("path", TEXT, ""), required("type", TEXT, ""),
                             required("known", BOOLEAN, "Whether the service can read the type."),

@@ -121,9 +121,12 @@ public final class Routes {
         post("/login/complete", "Completes a login with another service.", "CompletedLogin", 200, "StartedSession");
         add("GET", "/callback", "Receives users from other services, and redirects them to their page.",
                 Map.of("state", "Identifies the login.", "code", "Identifies the user."), null, 303, null);
+        post("/password-reset", "Sets a new password with a one-time code, and ends the user's sessions.",
+                "PasswordReset", 200, "ResetAccount");
         access = Access.USER;
         add("POST", "/logout", "Ends the session.", null, 200, EMPTY);
         get("/me", "Returns the user and their tenants.", "OwnAccount");
+        add("PATCH", "/me", "Changes the user's name.", ref("NewName"), 200, ref("OwnAccount"));
         add("POST", "/password", "Changes the password, and ends the user's other sessions.", ref("PasswordChange"),
                 200,
                 EMPTY);
@@ -180,6 +183,8 @@ public final class Routes {
         post("/users", "Creates a user.", "Registration", 201, "Account");
         add("PATCH", "/users/{user}", "Appoints an administrator, or makes them a usual user.",
                 ref("AdministratorChange"), 200, EMPTY);
+        add("POST", "/users/{user}/password-reset", "Issues a code with which a user sets a new password.", null, 201,
+                ref("ResetCode"));
         delete("/users/{user}", "Deletes a user.");
         get("/tenants", "Returns all tenants.", "Tenants");
         post("/tenants", "Creates a tenant.", "NewTenant", 201, "Tenant");
@@ -200,6 +205,7 @@ public final class Routes {
         String document = "/documents/{tenant}/{document}";
         get(document, "Returns a document and its clients.", "DocumentDetails");
         delete(document, "Deletes a document.");
+        delete(document + "/clients/{client}", "Closes a connection to a document of either kind.");
         add("GET", document + "/contents", "Returns the objects of a document.",
                 Map.of("known", "The sequence number of the contents that the client has."), null, 200,
                 ref("Contents"));

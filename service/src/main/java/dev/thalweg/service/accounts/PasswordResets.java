@@ -1,0 +1,97 @@
+package dev.thalweg.service.accounts;
+
+import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
+import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+import static dev.thalweg.service.accounts.AccountCall.now;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.http.HttpEndpoint.Request;
+import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.http.internal.route.RouteTable;
+import dev.thalweg.service.accounts.AccountStore.Login;
+import dev.thalweg.service.accounts.AccountStore.User;
+import dev.thalweg.service.accounts.OneTimeSecrets.Purpose;
+import dev.thalweg.service.operations.Logs;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes with which an administrator issues a code, and a user sets a new password with it. A code is valid once, until
+ * it expires, another one is issued, or the password is changed.
+ */
+final class PasswordResets {
+    private final AccountStore store;
+    private final OneTimeSecrets secrets;
+    private final AccountOptions options;
+    private final Callers callers;
+    private final Passwords passwords;
+    private final LoginThrottle throttle;
+
+    PasswordResets(AccountStore store, OneTimeSecrets secrets, AccountOptions options, Callers callers,
+            Passwords passwords, LoginThrottle throttle) {
+        this.store = store;
+        this.secrets = secrets;
+        this.options = options;
+        this.callers = callers;
+        this.passwords = passwords;
+        this.throttle = throttle;
+    }
+
+    void addTo(RouteTable<AccountCall.Handler> table) {
+        table.addAudited("POST", "/users/{user}/password-reset", ADMINISTRATOR,
+                now(call -> issue(call.parameter("user"))))
+                .add("POST", "/password-reset", ANYONE, call -> use(call.request()));
+    }
+
+    private Response issue(String userId) throws AccountException, SQLException {
+        User user = store.user(userId);
+        if (user == null) {
+            throw new AccountException(404, "There is no user '" + userId + "'");
+        }
+        Login login = login(user.email());
+        if (login == null) {
+            throw new AccountException(409, "This account has no password");
+        }
+        String code = Secrets.secret(Secrets.RESET);
+        secrets.remove(Purpose.PASSWORD_RESET, userId);
+        long expires = secrets.add(Purpose.PASSWORD_RESET, code, userId, describe(login));
+        return Response.json(201, JsonObject.builder().put("code", code).put("expires", expires).putIfPresent("link",
+                options.publicUrl() == null ? null : options.address("/console/") + "#reset=" + code).build());
+    }
+
+    private @Nullable Login login(@Nullable String email) throws SQLException {
+        return email == null ? null : store.login(email);
+    }
+
+    /* Differs after each change of the password, because its hash has a salt. */
+    private static JsonObject describe(Login login) {
+        return JsonObject.builder().putIfPresent("email", login.user().email())
+                .put("password", Secrets.hash(String.valueOf(login.password()))).build();
+    }
+
+    private CompletionStage<Response> use(Request request) throws AccountException, ProtocolException {
+        String code = request.json().string("code");
+        // A password that is too short must not use up the code.
+        String password = Passwords.checked(request.json().string("password"));
+        LoginThrottle.Attempt attempt = throttle.start(null, callers.address(request));
+        return passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
+            OneTimeSecrets.Entry issued = secrets.take(Purpose.PASSWORD_RESET, code);
+            Login login = issued == null ? null : login(issued.contents().optionalString("email"));
+            if (issued == null || login == null || !describe(login).equals(issued.contents())) {
+                throw new AccountException(401, "The link has expired or was used already; ask an administrator for"
+                        + " another one");
+            }
+            attempt.succeeded();
+            String userId = login.user().id();
+            store.setPassword(userId, hash);
+            // Someone else may have known the old password.
+            store.removeOtherSessions(userId, "");
+            Logs.audit(userId, "reset password", Map.of("address", callers.address(request)));
+            return Response.json(200, JsonObject.of("email", JsonValue.of(issued.contents().string("email"))));
+        }));
+    }
+}
