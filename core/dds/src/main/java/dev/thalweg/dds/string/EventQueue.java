@@ -1,64 +1,22 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.sequence.internal.OrderedEvents;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceObserver;
 import dev.thalweg.json.JsonObject;
-import java.util.AbstractList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects the changes of a string and turns them into events. Positions make sense only in order, so the events of an
- * edit that a listener makes wait until all listeners have received the current one.
- */
-final class EventQueue implements SequenceObserver {
-    private final ArrayDeque<StringEvent> events = new ArrayDeque<>();
+/** Collects the changes of a string and turns them into events. */
+final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObserver {
     private List<StringEdit> edits = new ArrayList<>(1);
-    private int holds;
     /** Receives each change of the content at once, also while events wait. */
     Consumer<StringEvent.SequenceDelta> recorder = delta -> {};
-
-    /* Iterating over this list empties the queue, including the events that are added meanwhile. */
-    private final List<StringEvent> draining = new AbstractList<>() {
-        @Override
-        public int size() {
-            return events.size();
-        }
-
-        @Override
-        public StringEvent get(int index) {
-            return new ArrayList<>(events).get(index);
-        }
-
-        @Override
-        public Iterator<StringEvent> iterator() {
-            holds++;
-            return new Iterator<>() {
-                private boolean done;
-
-                @Override
-                public boolean hasNext() {
-                    if (!done && events.isEmpty()) {
-                        done = true;
-                        holds--;
-                    }
-                    return !done;
-                }
-
-                @Override
-                public StringEvent next() {
-                    return events.removeFirst();
-                }
-            };
-        }
-    };
 
     @Override
     public void inserted(int position, Run run) {
@@ -90,37 +48,28 @@ final class EventQueue implements SequenceObserver {
     void intervalChanged(String label, @Nullable SequenceInterval previous, @Nullable SequenceInterval interval,
             boolean local) {
         if (!Objects.equals(previous, interval)) {
-            events.addLast(new StringEvent.IntervalChanged(label, previous, interval, local));
+            add(new StringEvent.IntervalChanged(label, previous, interval, local));
         }
     }
 
     /** Ends an operation. Returns the events for the listeners, which must be iterated once. */
     List<StringEvent> end(boolean local) {
         if (edits.size() == 1) {
-            add(new StringEvent.SequenceDelta(List.of(edits.remove(0)), local));
+            record(new StringEvent.SequenceDelta(List.of(edits.remove(0)), local));
         } else if (!edits.isEmpty()) {
-            add(new StringEvent.SequenceDelta(Collections.unmodifiableList(edits), local));
+            record(new StringEvent.SequenceDelta(Collections.unmodifiableList(edits), local));
             edits = new ArrayList<>(1);
         }
-        return holds > 0 || events.isEmpty() ? List.of() : draining;
+        return take();
     }
 
-    private void add(StringEvent.SequenceDelta delta) {
-        events.addLast(delta);
+    private void record(StringEvent.SequenceDelta delta) {
+        add(delta);
         recorder.accept(delta);
     }
 
     /** Forgets the changes since the last {@link #end}, which have no effect or of which nobody needs to know. */
     void discard() {
         edits.clear();
-    }
-
-    /** Keeps events in the queue until {@link #release}. */
-    void hold() {
-        holds++;
-    }
-
-    void release() {
-        holds--;
     }
 }

@@ -58,6 +58,7 @@ final class Compaction {
                 dropped += run.sequenced;
                 run.parent = null;
                 markers.remove(run);
+                Units.removed(run);
             } else {
                 forgetExpired(run);
                 keep(leaf, kept++, run);

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the sequenced state of a sequence with its window, for summaries. */
 public final class History {
-    /* Anchors are found by a scan of their run, so long contents are loaded as several runs. */
+    /* Anchors are found by a scan of their run, so long texts are loaded as several runs. */
     private static final int MAX_LOADED = 4096;
 
     /** An edit in the window, with a reference sequence number that is not before its start. */
@@ -117,7 +117,7 @@ public final class History {
         if (removedAt <= window.start) {
             return;
         }
-        int most = recent || !removals.isEmpty() ? units.length() : MAX_LOADED;
+        int most = recent || !removals.isEmpty() || units.content() instanceof Units ? units.length() : MAX_LOADED;
         for (int start = 0; start < units.length(); start += most) {
             Run run = new Run(units.content(), start, Math.min(most, units.length() - start), units.properties(),
                     Stamp.OLD);
@@ -130,6 +130,7 @@ public final class History {
                 run.removals = new Link(stamp, run.removals);
             }
             sequence.markers.add(run);
+            Units.added(run);
             sequence.tree.insertAfter(last, run, null);
             last = run;
         }

@@ -32,6 +32,29 @@ public final class Positions {
         }
     }
 
+    /**
+     * Returns the run with a unit, or null if there is none, and sets {@link #foundOffset}.
+     *
+     * @param view null for what this client shows
+     */
+    public @Nullable Run find(int position, @Nullable View view) {
+        return sequence.tree.find(position, view);
+    }
+
+    /** Returns the offset in its run of the unit that was found last. */
+    public int foundOffset() {
+        return sequence.tree.foundOffset;
+    }
+
+    /** Returns the position of a unit in a view, or for null among the shown; -1 if it is not there. */
+    public int position(Units units, int index, @Nullable View view) {
+        Run run = units.run(index);
+        if (run == null || (view == null ? run.shown : run.lengthIn(view)) == 0) {
+            return -1;
+        }
+        return (view == null ? RunTree.shownBefore(run) : RunTree.before(run, view)) + index - run.start;
+    }
+
     /** Returns whether the insertion of a shown unit has not been sequenced yet. */
     public boolean pending(int position) {
         Run run = sequence.tree.find(position, null);

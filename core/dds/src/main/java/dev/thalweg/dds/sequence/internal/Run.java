@@ -116,6 +116,7 @@ public final class Run extends Item {
         rest.tags = tags;
         rest.removedByOthers = removedByOthers;
         insertion.add(rest);
+        Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {
             link.stamp.add(rest);
         }

@@ -227,6 +227,11 @@ public final class Sequence {
         refresh(run, stamp);
     }
 
+    /** Returns this client's newest pending edit, or null if there is none. */
+    public @Nullable Stamp newestPending() {
+        return pending.peekLast();
+    }
+
     /** Removes this client's newest pending edit. */
     public void rollback(Stamp stamp) {
         if (pending.pollLast() != stamp) {
@@ -306,6 +311,7 @@ public final class Sequence {
             }
             Compaction.moveAnchors(run);
             markers.remove(run);
+            Units.removed(run);
             tree.remove(run);
         }
         stamp.clear();
@@ -315,6 +321,7 @@ public final class Sequence {
         Run run = new Run(insert.content(), 0, insert.length(), insert.properties(), stamp);
         stamp.add(run);
         markers.add(run);
+        Units.added(run);
         return run;
     }
 

@@ -28,12 +28,21 @@ public final class Tracked extends RunSet {
      */
     private @Nullable Anchor gap;
 
-    /** Creates an empty set for an edit that is about to be applied. */
+    /** Creates an empty set for an edit of text that is about to be applied. */
     public Tracked(Sequence sequence, SequenceEdit edit) {
+        this(sequence, edit, false);
+    }
+
+    /**
+     * Creates an empty set for an edit that is about to be applied.
+     *
+     * @param behind whether removed units return behind those that were inserted at their place since
+     */
+    public Tracked(Sequence sequence, SequenceEdit edit, boolean behind) {
         this.sequence = sequence;
         this.edit = edit;
         if (edit instanceof SequenceEdit.Remove remove) {
-            gap = sequence.positions().gapAnchor(remove.start(), null, false);
+            gap = sequence.positions().gapAnchor(behind ? remove.end() : remove.start(), null, behind);
         } else if (edit instanceof SequenceEdit.Obliterate obliterate) {
             gap = sequence.positions().gapAnchor(obliterate.first() + (obliterate.withFirst() ? 0 : 1), null, false);
         }
@@ -59,7 +68,7 @@ public final class Tracked extends RunSet {
     public void revert(Editor editor) {
         List<Run> runs = inOrder();
         if (gap != null) {
-            restore(runs, sequence.positions().gap(gap), editor);
+            restore(runs, sequence.positions().gap(gap), gap.forward ? runs.size() - 1 : 0, editor);
             return;
         }
         List<SequenceEdit> edits = new ArrayList<>();
@@ -98,7 +107,8 @@ public final class Tracked extends RunSet {
         }
     }
 
-    private void restore(List<Run> runs, int start, Editor editor) {
+    /* The run with the index `nearest` is next to the gap. */
+    private void restore(List<Run> runs, int start, int nearest, Editor editor) {
         int[] places = new int[runs.size()];
         for (int i = 0; i < places.length; i++) {
             places[i] = RunTree.shownBefore(runs.get(i));
@@ -106,13 +116,16 @@ public final class Tracked extends RunSet {
         int restored = 0;
         for (int i = 0; i < places.length; i++) {
             Run run = runs.get(i);
-            if (run.shown > 0 || run.removedByOthers) {
+            if (run.shown > 0 || run.removedByOthers && !(run.content instanceof Units)) {
                 continue;
             }
             Object content = run.content instanceof String text ? text.substring(run.start, run.start + run.length)
-                    : run.content;
-            int position = restored + (places[i] == places[0] ? start : places[i]);
-            inherit(run, editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties)).get(0));
+                    : run.content instanceof Units units ? units.copy(run.start, run.start + run.length) : run.content;
+            int position = restored + (places[i] == places[nearest] ? start : places[i]);
+            Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties));
+            // The editor of a matrix submits each edit at once, so that its stamp may have expired.
+            Run copy = content instanceof Units units ? units.run(0) : null;
+            inherit(run, copy == null ? stamp.get(0) : copy);
             restored += run.length;
         }
     }

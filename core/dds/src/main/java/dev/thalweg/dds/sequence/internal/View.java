@@ -29,6 +29,11 @@ public final class View {
         return new View(null, LATEST, true, pending.order);
     }
 
+    /** Returns the sequenced state with the pending edits up to one, which may be null or sequenced by now. */
+    public static View after(@Nullable Stamp stamp) {
+        return new View(null, LATEST, true, stamp != null && stamp.pending() ? stamp.order + 1 : Stamp.FIRST_PENDING);
+    }
+
     boolean includes(Stamp stamp) {
         int sequenceNumber = stamp.sequenceNumber;
         if (sequenceNumber <= reference) {
