@@ -3,6 +3,7 @@
  * have the same names, but objects of one cannot be passed to the other.
  */
 export * from "./thalweg.js";
+export * from "./thalweg-matrix.js";
 export * from "./thalweg-string.js";
 export * from "./thalweg-text.js";
 export type { Attributes, Edit } from "./thalweg-local.js";

@@ -23,6 +23,7 @@ const sidebar = [
     page("SharedDirectory", "data/directory"),
     page("SharedCell", "data/cell"),
     page("SharedString", "data/string"),
+    page("SharedMatrix", "data/matrix"),
     page("SharedCounter", "data/counter"),
     page("OR-map", "data/or-map"),
     page("OR-set", "data/or-set"),

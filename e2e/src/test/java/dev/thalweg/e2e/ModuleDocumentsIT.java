@@ -52,6 +52,11 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void matricesInNode() throws Exception {
+        assertThat(run("matrices.mjs", "thalweg-full.js")).containsExactly("edit", "errors", "undo", "first writer");
+    }
+
+    @Test
     void bothTextsHaveOneInterface(@TempDir Path folder) throws Exception {
         assertThat(run("collaborative.mjs", "thalweg-full.js", folder.toString())).containsExactly("SharedString",
                 "TextDocument", "store");

@@ -13,6 +13,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.platform.Failure;
@@ -154,6 +155,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             case SharedDirectory directory -> undo.track(directory);
             case SharedCell cell -> undo.track(cell);
             case SharedString string -> undo.track(string);
+            case SharedMatrix matrix -> undo.track(matrix);
             case SharedCounter counter -> undo.track(counter);
             case SharedOrMap map -> undo.track(map);
             default -> () -> {

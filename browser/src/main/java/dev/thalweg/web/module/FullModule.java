@@ -7,7 +7,8 @@ import org.teavm.jso.JSExportClasses;
  * Declares the exports of {@code thalweg-full.js}: those of {@link Module}, and the large data structures. They are
  * documented in {@code thalweg-full.d.ts}.
  */
-@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class})
+@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class,
+    JsSharedMatrix.class})
 final class FullModule {
     private FullModule() {}
 
@@ -15,5 +16,6 @@ final class FullModule {
     @JSExport
     public static void onImport() {
         JsSharedString.register();
+        JsSharedMatrix.register();
     }
 }

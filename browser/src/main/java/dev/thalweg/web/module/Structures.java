@@ -93,7 +93,7 @@ final class Structures {
         if (descriptor == null) {
             throw new IllegalArgumentException(
                     "a structure must be one of this module's classes, for example SharedMap,"
-                            + " was " + url + "; for SharedString, import everything from thalweg/full");
+                            + " was " + url + "; for strings, trees and matrices, import everything from thalweg/full");
         }
         return descriptor;
     }

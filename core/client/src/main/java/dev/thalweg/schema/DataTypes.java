@@ -8,6 +8,7 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.gcounter.SharedGCounter;
 import dev.thalweg.dds.gset.SharedGSet;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.orset.SharedOrSet;
 import dev.thalweg.dds.pact.PactMap;
@@ -29,6 +30,6 @@ public final class DataTypes {
                 ConsensusRegisterCollection.TYPE, ConsensusQueue.TYPE, TaskManager.TYPE, PactMap.TYPE,
                 SharedClaims.TYPE,
                 SharedPnCounter.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE, SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE,
-                SharedOrMap.TALLY, SharedOrMap.REGISTER, SharedString.TYPE);
+                SharedOrMap.TALLY, SharedOrMap.REGISTER, SharedString.TYPE, SharedMatrix.TYPE);
     }
 }

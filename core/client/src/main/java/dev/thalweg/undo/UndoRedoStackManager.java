@@ -7,6 +7,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
@@ -111,6 +112,12 @@ public final class UndoRedoStackManager {
     public Subscription track(SharedString string) {
         StringTracker tracker = new StringTracker(this, string);
         return tracked(tracker, string.driver().observe(tracker));
+    }
+
+    /** Records this client's edits of a matrix. An undo puts a cell's value back even if others have changed it. */
+    public Subscription track(SharedMatrix matrix) {
+        MatrixTracker tracker = new MatrixTracker(this, matrix);
+        return tracked(tracker, matrix.driver().observe(tracker));
     }
 
     /** Returns whether there is a step to undo. */

@@ -16,7 +16,7 @@ class FluidCorporaTest {
     @ParameterizedTest
     @ValueSource(strings = {"map", "directory", "cell", "counter", "registerCollection", "orderedCollection",
         "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
-        "sharedStringObliterate"})
+        "sharedStringObliterate", "matrix", "matrixPolicies"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = Repository.data().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
         if (!Files.exists(file)) {

@@ -61,6 +61,9 @@ public final class CorpusPlayer {
                 // At the end of a batched script every client flushes; the operations are recorded in its next step.
                 player.flushAll();
             }
+            if (step instanceof Step.Reconnect reconnect) {
+                player.expectResubmitted(reconnect.client(), expected.optionalArray("sent"));
+            }
             String difference;
             try {
                 difference = compare(model, expected, player.play(step));

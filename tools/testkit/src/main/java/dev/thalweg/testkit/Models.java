@@ -10,7 +10,7 @@ public final class Models {
             new DirectoryModel(), new CellModel(), new RegisterCollectionModel(), new OrderedCollectionModel(),
             new TaskManagerModel(), new PactMapModel(), new PnCounterModel(), new GCounterModel(), new GSetModel(),
             new TwoPhaseSetModel(), new OrSetModel(), new OrMapModel(OrMapMode.TALLY),
-            new OrMapModel(OrMapMode.REGISTER), new ClaimsModel(), new StringModel());
+            new OrMapModel(OrMapMode.REGISTER), new ClaimsModel(), new StringModel(), new MatrixModel());
 
     private Models() {}
 
@@ -21,7 +21,8 @@ public final class Models {
 
     /** Returns the model of a structure, or null when there is none with that name. */
     public static @Nullable StructureModel<?> find(String name) {
-        for (List<StructureModel<?>> models : List.of(ALL, StringModel.VARIANTS)) {
+        for (List<StructureModel<?>> models : List.of(ALL, StringModel.VARIANTS,
+                List.<StructureModel<?>>of(MatrixModel.POLICIES))) {
             for (StructureModel<?> model : models) {
                 if (model.name().equals(name)) {
                     return model;

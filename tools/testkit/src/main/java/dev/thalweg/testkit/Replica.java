@@ -47,6 +47,10 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
     private int sequenceNumber;
     private int minimumSequenceNumber;
     private int reconnects;
+    /** The operations that the recording of the current step has yet to send, or null if there is no recording. */
+    @Nullable
+    ArrayDeque<JsonValue> recordedResubmissions;
+    private @Nullable OperationContext lastAcknowledged;
 
     /** @param sequenceNumber that of the summary from which the channel was loaded, or 0 */
     Replica(StructureModel<C> model, C channel, TestSequencer sequencer, String name, boolean batched,
@@ -134,6 +138,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
         for (Pending operation : again) {
             channel.driver().resubmit(operation.operation());
         }
+        recordedResubmissions = null;
         flush();
         channel.connectionChanged(true, id);
         settle();
@@ -218,6 +223,15 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
 
     @Override
     public void submit(JsonValue contents, ChannelOperation operation) {
+        OperationContext earlier = lastAcknowledged;
+        if (recordedResubmissions != null) {
+            if (earlier != null && model.droppedByFluid(contents, recordedResubmissions.peekFirst())) {
+                // As if it had been part of this client's last message, but only for this client.
+                apply(contents, earlier, operation);
+                return;
+            }
+            recordedResubmissions.pollFirst();
+        }
         pending.addLast(new Pending(contents, operation));
         if (connected && !holding) {
             batch.add(contents);
@@ -309,8 +323,13 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
                     name + " received the acknowledgement of " + contents.toJson() + ", expected was that of "
                             + (acknowledged == null ? "nothing" : acknowledged.contents().toJson()));
         }
+        lastAcknowledged = own ? context : lastAcknowledged;
+        apply(contents, context, acknowledged == null ? null : acknowledged.operation());
+    }
+
+    private void apply(JsonValue contents, OperationContext context, @Nullable ChannelOperation own) {
         try {
-            channel.driver().process(contents, context, acknowledged == null ? null : acknowledged.operation());
+            channel.driver().process(contents, context, own);
         } catch (ProtocolException e) {
             throw new IllegalStateException(name + " cannot decode " + contents.toJson() + ": " + e.getMessage(), e);
         }

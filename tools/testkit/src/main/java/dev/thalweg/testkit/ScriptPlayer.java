@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,16 @@ public final class ScriptPlayer<C extends SharedObject<?, ?>> {
             case Step.Duplicate duplicate -> act(step, duplicate.client(), replica -> receiveAgain(replica, duplicate));
             case Step.Rollback rollback -> act(step, rollback.client(), replica -> rollback(replica, rollback));
         };
+    }
+
+    /** Announces the messages that a client has sent in the recording of its next reconnect. */
+    void expectResubmitted(int client, JsonArray messages) {
+        Replica<C> replica = replicas.get(client);
+        if (replica != null && !replica.connected()) {
+            ArrayDeque<JsonValue> operations = new ArrayDeque<>();
+            messages.values().forEach(message -> operations.addAll(Fields.array(message, "contents").values()));
+            replica.recordedResubmissions = operations;
+        }
     }
 
     /** Reconnects every client, and sequences and delivers everything, so that no operation is pending. */

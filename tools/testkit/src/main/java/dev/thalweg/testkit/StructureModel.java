@@ -160,6 +160,16 @@ public interface StructureModel<C extends SharedObject<?, ?>> {
         return outcome;
     }
 
+    /**
+     * Returns whether a resubmitted operation is missing from a recording because of a defect of Fluid's client, which
+     * drops it and goes on showing it. The replay then does the same.
+     *
+     * @param recorded the operation that the recording has in its place, or null if it has no more
+     */
+    default boolean droppedByFluid(JsonValue contents, @Nullable JsonValue recorded) {
+        return false;
+    }
+
     /** Returns whether a replay sends exactly the recorded operations. If not, these are applied to another replica. */
     default boolean canonicalOperations() {
         return true;

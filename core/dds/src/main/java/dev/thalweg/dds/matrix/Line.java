@@ -1,0 +1,44 @@
+package dev.thalweg.dds.matrix;
+
+import org.jspecify.annotations.Nullable;
+
+/** A row or column in which a cell has been written. Other rows and columns are only counted. */
+final class Line {
+    final Lines lines;
+    final int index;
+    /** The values of a row by the number of their column, see {@link Cells}. */
+    final @Nullable SparseArray cells;
+    /** The number of a column, or the place of a row among all; -1 once it is forgotten. */
+    int number;
+    /** The number of a column's cells. */
+    int filled;
+    /** The line that an undo has inserted in place of this one. */
+    @Nullable
+    Line replacement;
+
+    Line(Lines lines, int index) {
+        this.lines = lines;
+        this.index = index;
+        cells = lines.axis.rows ? new SparseArray() : null;
+    }
+
+    boolean forgotten() {
+        return number < 0;
+    }
+
+    /** Returns the position that this client shows, or -1 if the line is removed. */
+    int position() {
+        return lines.axis.sequence.positions().position(lines, index, null);
+    }
+
+    /** Returns the position of this line or of its replacement, or -1 if none is shown. */
+    int currentPosition() {
+        for (Line line = this; line != null; line = line.replacement) {
+            int position = line.position();
+            if (position >= 0) {
+                return position;
+            }
+        }
+        return -1;
+    }
+}

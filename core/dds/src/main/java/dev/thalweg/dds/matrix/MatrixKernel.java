@@ -1,0 +1,311 @@
+package dev.thalweg.dds.matrix;
+
+import dev.thalweg.dds.Kernel;
+import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.sequence.internal.History;
+import dev.thalweg.dds.sequence.internal.OrderedEvents;
+import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.dds.sequence.internal.Tracked;
+import dev.thalweg.dds.sequence.internal.View;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of a matrix. Rows and columns are two sequences whose lines have an identity, and a cell belongs to
+ * a pair of lines. A write is read in the view of its sender, so it finds its cell wherever that has moved.
+ */
+final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent> {
+    /** The value of {@link #switchedAt} while the last writer wins. */
+    static final int NEVER = -1;
+
+    final OrderedEvents<MatrixEvent> events = new OrderedEvents<>();
+    final Cells cells = new Cells();
+    final Axis rows;
+    final Axis columns;
+    /** The sequence number since which the first writer wins. */
+    int switchedAt = NEVER;
+    /** Whether this client's writes switch the policy. */
+    boolean switching;
+    /** Returns the reference sequence number of an operation that is sent now. */
+    IntSupplier reference = () -> 0;
+    /** The sequence number of the last operation of another client. */
+    int lastRemote;
+    /* Whether this client causes the current changes. */
+    private boolean local;
+
+    MatrixKernel() {
+        this(Sequence.NODE_CAPACITY);
+    }
+
+    MatrixKernel(int nodeCapacity) {
+        rows = new Axis(this, cells, true, nodeCapacity);
+        columns = new Axis(this, cells, false, nodeCapacity);
+    }
+
+    boolean firstWriterWins() {
+        return switching || switchedAt != NEVER;
+    }
+
+    @Override
+    public MatrixOperation read(JsonValue contents) throws ProtocolException {
+        return MatrixCodec.read(contents, rows, columns);
+    }
+
+    @Override
+    public List<MatrixEvent> detached(MatrixOperation operation) {
+        Axis axis = operation.axis;
+        if (axis == null) {
+            Line row = rows.open(operation.row);
+            Line column = columns.open(operation.column);
+            record(operation, row, column);
+            Cells.put(row, column, operation.value);
+            events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
+        } else {
+            int now = axis.sequence.positions().sequenceNumber();
+            edit(operation, axis, now);
+            operation.stamps.forEach(stamp -> axis.sequence.acknowledge(stamp, "", now, now));
+            axis.sequence.advance(now);
+        }
+        return events.take();
+    }
+
+    @Override
+    public List<MatrixEvent> local(MatrixOperation operation) {
+        if (operation.axis != null) {
+            edit(operation, operation.axis, reference.getAsInt());
+            return events.take();
+        }
+        Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
+        record(operation, write.row, write.column);
+        Cells.open(write.row, write.column).add(write);
+        operation.write = write;
+        events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
+        return events.take();
+    }
+
+    private static void record(MatrixOperation operation, Line row, Line column) {
+        if (operation.revertible != null) {
+            operation.revertible.add(row, column, Cells.shown(Cells.get(row, column)));
+        }
+    }
+
+    private void edit(MatrixOperation operation, Axis axis, int at) {
+        local = true;
+        operation.stamps = new ArrayList<>(operation.edits.size());
+        for (SequenceEdit edit : operation.edits) {
+            axis.count(edit);
+            Tracked tracked = null;
+            if (operation.revertible != null) {
+                tracked = new Tracked(axis.sequence, edit, true);
+                operation.revertible.add(axis, tracked);
+            }
+            operation.stamps.add(axis.sequence.local(edit, at, tracked));
+        }
+    }
+
+    @Override
+    public List<MatrixEvent> sequenced(MatrixOperation operation, OperationContext context, boolean own) {
+        local = false;
+        String clientId = context.clientId();
+        int seen = context.referenceSequenceNumber();
+        Axis axis = operation.axis;
+        Write write = operation.write;
+        if (axis != null && own) {
+            operation.stamps.forEach(stamp -> axis.sequence.acknowledge(stamp, clientId, seen, context.sequenceNumber()));
+        } else if (axis != null) {
+            for (SequenceEdit edit : operation.edits) {
+                axis.count(edit);
+                axis.sequence.remote(edit, clientId, seen, context.sequenceNumber());
+            }
+        } else if (write != null) {
+            written(write.row, write.column, operation, context);
+        } else {
+            written(rows.open(operation.row, rows.sequence.view(clientId, seen)),
+                    columns.open(operation.column, columns.sequence.view(clientId, seen)), operation, context);
+        }
+        lastRemote = own ? lastRemote : context.sequenceNumber();
+        advance(context.minimumSequenceNumber());
+        return events.take();
+    }
+
+    private void advance(int minimum) {
+        rows.sequence.advance(minimum);
+        columns.sequence.advance(minimum);
+        cells.advance(minimum);
+    }
+
+    private void written(Line row, Line column, MatrixOperation operation, OperationContext context) {
+        if (operation.firstWriterWins && switchedAt == NEVER) {
+            switchedAt = context.sequenceNumber();
+        }
+        if (row.forgotten() || column.forgotten()) {
+            return;
+        }
+        Write own = operation.write;
+        if (switchedAt == NEVER && !(Cells.get(row, column) instanceof Cell)) {
+            Cells.put(row, column, operation.value);
+            changed(row, column, operation.value);
+            return;
+        }
+        Cell cell = Cells.open(row, column);
+        JsonValue before = cell.shown();
+        if (own != null) {
+            cell.acknowledge(own);
+        }
+        boolean accepted = cell.accepts(context.clientId(), context.referenceSequenceNumber());
+        if (accepted) {
+            cell.value = operation.value;
+        }
+        if (accepted && switchedAt != NEVER) {
+            cells.protect(row, column, context.clientId(), context.sequenceNumber());
+            if (own == null) {
+                cell.losePendingWrites();
+                MatrixEvent.CellChanged event = changed(row, column, cell.value);
+                if (event != null && cell.newest != null) {
+                    events.add(new MatrixEvent.Conflict(event.row(), event.col(), cell.value, before));
+                }
+                return;
+            }
+        }
+        if (!Objects.equals(before, cell.shown())) {
+            changed(row, column, cell.shown());
+        }
+        Cells.close(row, column, cell);
+    }
+
+    /* Reports a change, unless the cell is not shown. */
+    private MatrixEvent.@Nullable CellChanged changed(Line row, Line column, @Nullable JsonValue value) {
+        int rowPosition = row.position();
+        int columnPosition = rowPosition < 0 ? -1 : column.position();
+        if (columnPosition < 0) {
+            return null;
+        }
+        MatrixEvent.CellChanged event = new MatrixEvent.CellChanged(rowPosition, columnPosition, value, local);
+        events.add(event);
+        return event;
+    }
+
+    void changed(Axis axis, int start, int removed, int inserted) {
+        events.add(axis.rows ? new MatrixEvent.RowsChanged(start, removed, inserted, local)
+                : new MatrixEvent.ColsChanged(start, removed, inserted, local));
+    }
+
+    @Override
+    public List<MatrixEvent> rollback(MatrixOperation operation) {
+        local = true;
+        Write write = operation.write;
+        if (write != null && !write.row.forgotten() && !write.column.forgotten()) {
+            changed(write.row, write.column, remove(write));
+        }
+        Axis axis = operation.axis;
+        for (int i = operation.stamps.size() - 1; i >= 0 && axis != null; i--) {
+            axis.sequence.rollback(operation.stamps.get(i));
+        }
+        operation.write = null;
+        operation.stamps = List.of();
+        if (operation.revertible != null) {
+            operation.revertible.discard();
+        }
+        return events.take();
+    }
+
+    /* Returns the value that is shown afterwards. */
+    private static @Nullable JsonValue remove(Write write) {
+        Cell cell = Cells.open(write.row, write.column);
+        cell.remove(write);
+        Cells.close(write.row, write.column, cell);
+        return cell.shown();
+    }
+
+    @Override
+    public @Nullable MatrixOperation resubmit(MatrixOperation operation) {
+        if (operation.deferred) {
+            return operation;
+        }
+        Write write = operation.write;
+        if (write == null) {
+            Sequence sequence = Objects.requireNonNull(operation.axis).sequence;
+            operation.edits = new ArrayList<>();
+            operation.stamps.forEach(stamp -> addFromLeft(sequence.resubmit(stamp, reference.getAsInt()), operation));
+            return operation;
+        }
+        if (write.row.position() < 0 || write.column.position() < 0) {
+            // The write stays in its cell, where an undo of the removal finds it.
+            return null;
+        }
+        if (write.lost) {
+            remove(write);
+            return null;
+        }
+        operation.row = rows.sequence.positions().position(write.row.lines, write.row.index,
+                View.after(write.afterRows));
+        operation.column = columns.sequence.positions().position(write.column.lines, write.column.index,
+                View.after(write.afterColumns));
+        operation.firstWriterWins |= firstWriterWins();
+        return operation;
+    }
+
+    /* The sequence lists the parts of a removal from the right. Fluid's clients send and report them from the left. */
+    private static void addFromLeft(List<SequenceEdit> edits, MatrixOperation operation) {
+        int removed = 0;
+        for (int i = edits.size() - 1; i >= 0; i--) {
+            if (edits.get(i) instanceof SequenceEdit.Remove part) {
+                operation.edits.add(new SequenceEdit.Remove(part.start() - removed, part.end() - removed));
+                removed += part.end() - part.start();
+            } else {
+                operation.edits.add(edits.get(i));
+            }
+        }
+    }
+
+    @Override
+    public SummaryNode.Tree summarize() {
+        return MatrixSummary.write(this);
+    }
+
+    @Override
+    public void restart() {
+        new History(rows.sequence).restart();
+        new History(columns.sequence).restart();
+        cells.advance(Integer.MAX_VALUE);
+        switchedAt = Math.min(switchedAt, 0);
+        lastRemote = 0;
+    }
+
+    @Override
+    public JsonValue snapshot() {
+        int[] positions = new int[cells.columnNumbers()];
+        columns.forEachShown((column, position) -> positions[column.number] = position + 1);
+        List<JsonValue> filled = new ArrayList<>();
+        rows.forEachShown((row, position) -> {
+            TreeMap<Integer, JsonValue> values = new TreeMap<>();
+            cells.forEach(row, (column, content) -> {
+                JsonValue value = Cells.shown(content);
+                if (value != null && positions[column.number] > 0) {
+                    values.put(positions[column.number] - 1, value);
+                }
+            });
+            values.forEach(
+                    (column, value) -> filled.add(JsonArray.of(JsonValue.of(position), JsonValue.of(column), value)));
+        });
+        return JsonObject.builder().put("rowCount", rows.sequence.length()).put("colCount", columns.sequence.length())
+                .put("cells", new JsonArray(filled)).build();
+    }
+
+    @Override
+    public void check() {
+        rows.sequence.check();
+        columns.sequence.check();
+        cells.check();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.thalweg.dds.matrix;
+
+import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.dds.sequence.internal.Tracked;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Operations of this client on a {@link SharedMatrix} that can be reverted, whatever has been edited since. It is the
+ * basis of undo managers. The matrix keeps removed rows and columns until {@link #discard} is called.
+ */
+public final class Revertible {
+    private sealed interface Change {}
+
+    private record CellChange(Line row, Line column, @Nullable JsonValue before) implements Change {}
+
+    private record LinesChange(Axis axis, Tracked lines) implements Change {}
+
+    private final SharedMatrix matrix;
+    private final List<Change> changes = new ArrayList<>(1);
+
+    Revertible(SharedMatrix matrix) {
+        this.matrix = matrix;
+    }
+
+    void add(Line row, Line column, @Nullable JsonValue before) {
+        changes.add(new CellChange(row, column, before));
+    }
+
+    void add(Axis axis, Tracked lines) {
+        changes.add(new LinesChange(axis, lines));
+    }
+
+    /**
+     * Submits operations that revert what is left. They remove the inserted rows and columns that still exist, insert
+     * copies of removed ones with their latest values, and put back the values of cells that still exist. Call it only
+     * once, unless the new operations are rolled back.
+     *
+     * @return the new operations, or null if nothing was left to revert
+     * @throws IllegalStateException if the channel does not accept edits
+     */
+    public @Nullable Revertible revert() {
+        Revertible redo = new Revertible(matrix);
+        matrix.withoutListeners(() -> {
+            for (int i = changes.size() - 1; i >= 0; i--) {
+                switch (changes.get(i)) {
+                    case CellChange cell -> redo.write(cell.row.currentPosition(), cell.column.currentPosition(),
+                            cell.before, true);
+                    case LinesChange change -> change.lines.revert(edit -> redo.edit(change.axis, edit));
+                }
+            }
+        });
+        return redo.changes.isEmpty() ? null : redo;
+    }
+
+    private void write(int row, int column, @Nullable JsonValue value, boolean recorded) {
+        if (row >= 0 && column >= 0) {
+            send(matrix.writing(row, column, value), recorded);
+        }
+    }
+
+    private Stamp edit(Axis axis, SequenceEdit edit) {
+        MatrixOperation operation = new MatrixOperation(axis, List.of(edit));
+        send(operation, true);
+        if (edit instanceof SequenceEdit.Insert insert && insert.content() instanceof Lines copies) {
+            for (Line original : copies.originals) {
+                copy(original, copies.open(original.index - copies.originalStart));
+            }
+            copies.originals = List.of();
+        }
+        return operation.stamps.get(0);
+    }
+
+    /* The writes need no record: reverting the insertion removes them, and the removal keeps their values. */
+    private void copy(Line original, Line copy) {
+        original.replacement = copy;
+        Axis axis = copy.lines.axis;
+        List<Write> writes = new ArrayList<>();
+        axis.cells.forEach(original, (other, content) -> {
+            JsonValue value = Cells.shown(content);
+            if (value != null) {
+                writes.add(axis.rows ? new Write(copy, other, value) : new Write(other, copy, value));
+            }
+        });
+        for (Write write : writes) {
+            int row = write.row.position();
+            int column = write.column.position();
+            if (row >= 0 && column >= 0) {
+                write(row, column, write.value, false);
+            } else if (!write.row.forgotten() && !write.column.forgotten()) {
+                // The line that crosses is removed. The value is not sent, but returns if that is reverted as well.
+                Cells.open(write.row, write.column).add(write);
+            }
+        }
+    }
+
+    private void send(MatrixOperation operation, boolean recorded) {
+        operation.reverts = true;
+        operation.revertible = recorded ? this : null;
+        matrix.send(operation);
+    }
+
+    /** Releases what the matrix keeps for these operations. Afterwards, {@link #revert} does nothing. */
+    public void discard() {
+        for (Change change : changes) {
+            if (change instanceof LinesChange edit) {
+                edit.lines.release();
+            }
+        }
+        changes.clear();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.thalweg.dds.matrix;
+
+import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.json.JsonValue;
+import org.jspecify.annotations.Nullable;
+
+/** A write of this client to a cell that has not been sequenced. */
+final class Write {
+    final Line row;
+    final Line column;
+    /** Null if it clears the cell. */
+    final @Nullable JsonValue value;
+    /** The newest pending edits of rows and of columns when it was made. */
+    final @Nullable Stamp afterRows;
+    final @Nullable Stamp afterColumns;
+    /** Whether another client has written first, so that this write is no longer shown. */
+    boolean lost;
+    /** The neighbours among the writes to its cell. */
+    @Nullable
+    Write older;
+    @Nullable
+    Write newer;
+
+    Write(Line row, Line column, @Nullable JsonValue value) {
+        this.row = row;
+        this.column = column;
+        this.value = value;
+        afterRows = row.lines.axis.sequence.newestPending();
+        afterColumns = column.lines.axis.sequence.newestPending();
+    }
+}
