@@ -110,7 +110,7 @@ export class Load {
       const schedule = () => {
         if (overloaded || due >= start + seconds * 1000) finished();
         // Node.js keeps a list of timers for each distinct delay.
-        else setTimeout(press, Math.ceil(due - performance.now()));
+        else setTimeout(press, Math.max(1, Math.ceil(due - performance.now())));
       };
       const press = () => {
         const typed = performance.now();

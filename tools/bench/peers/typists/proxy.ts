@@ -9,7 +9,7 @@ function delay(from: Socket, to: Socket, notBefore: number): void {
   const wait = () => setTimeout(() => {
     while (queue.length > 0 && queue[0].due <= performance.now()) queue.shift()?.deliver();
     if (queue.length > 0) wait();
-  }, queue[0].due - performance.now());
+  }, Math.max(1, queue[0].due - performance.now()));
   const add = (deliver: () => void) => {
     if (queue.push({ due: Math.max(performance.now(), notBefore) + ROUND_TRIP_MILLIS / 2, deliver }) === 1) wait();
   };

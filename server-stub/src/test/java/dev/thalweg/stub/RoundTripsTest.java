@@ -11,6 +11,7 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.SummaryReport;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -81,6 +82,18 @@ class RoundTripsTest {
         assertThat(get(machine.call(() -> container.object("root", SharedMap.TYPE).size()))).isEqualTo(3);
         assertThat(get(connected)).isEqualTo(3);
         assertThat(sockets).isEqualTo(1);
+        assertThat(requests).isEqualTo(1);
+    }
+
+    @Test
+    void aSmallSummaryIsUploadedWithOneRequest() throws Exception {
+        String id = document(3, 10);
+
+        get(machine.<SummaryReport>ask(outcome -> Container.summarize(services(), id, outcome)));
+
+        assertThat(requests).as("loading and uploading").isEqualTo(2);
+        Container container = open(id, SCHEMA);
+        assertThat(get(machine.call(() -> container.object("root", SharedMap.TYPE).size()))).isEqualTo(3);
     }
 
     @Test
@@ -136,14 +149,17 @@ class RoundTripsTest {
         }
     }
 
-    private Container open(String id, ContainerSchema schema) throws Exception {
+    private ContainerServices services() {
         Platform real = machine.platform();
         Platform counted = new Platform(real.timers(), real.ids(), this::socket, this::send);
-        ContainerServices services = new ContainerServices(
+        return new ContainerServices(
                 new SocketIoServiceFactory(counted, ServiceEndpoint.at(server.address(), "tinylicious"), TOKENS),
                 real.timers(), real.ids(), ChannelTypes.of(SharedMap.TYPE), ContainerOptions.DEFAULT, ContainerServices.WRITER);
+    }
+
+    private Container open(String id, ContainerSchema schema) throws Exception {
         return get(machine.<Container>ask(
-                outcome -> Container.load(services, id, schema, Outcome.then(outcome, container -> {
+                outcome -> Container.load(services(), id, schema, Outcome.then(outcome, container -> {
                     loaded = trip;
                     container.subscribe(event -> {
                         if (event instanceof ContainerEvent.ConnectionChanged changed

@@ -75,6 +75,7 @@ final class DeltaManager {
     private int disconnects;
     private boolean catchingUp;
     private boolean complete;
+    private boolean joining;
     /* Whether messages are buffered, because the service may have another history. */
     private boolean checking;
     /* The highest sequence number that this connection has delivered, or 0. */
@@ -147,6 +148,7 @@ final class DeltaManager {
 
     /** Called before {@link #catchUp} for a new connection, which may lead to another document than earlier requests. */
     void connected(String clientId) {
+        joining = true;
         if (history.last() != null) {
             history.doubt();
         } else if (history.confirmed()) {
@@ -168,8 +170,10 @@ final class DeltaManager {
     void catchUp(List<SequencedMessage> received) {
         int disconnectsBefore = disconnects;
         checking = !history.confirmed();
-        boolean all = complete;
+        // If messages come with a connection, they are the latest ones, and all further ones are broadcast.
+        boolean all = complete || joining && !received.isEmpty();
         complete = false;
+        joining = false;
         receive(received);
         if (disconnectsBefore != disconnects) {
             return;

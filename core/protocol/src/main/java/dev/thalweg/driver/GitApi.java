@@ -133,6 +133,12 @@ final class GitApi {
                 JsonObject.of("tree", new JsonArray(parts)), GitApi::id, outcome);
     }
 
+    /** Stores a whole summary and returns the id of its tree. Not all services have this route. */
+    void createSummary(JsonObject summary, Outcome<String> outcome) {
+        rest.post(Authorization.STORAGE, endpoint.repository("/git/summaries"), summary,
+                body -> JsonCasts.object(body.value(), "stored summary").string("id"), outcome);
+    }
+
     private static @Nullable Commit commit(JsonReader body) throws ProtocolException {
         body.beginArray();
         if (!body.nextElement()) {

@@ -1,6 +1,7 @@
 package dev.thalweg.driver;
 
 import dev.thalweg.driver.RestClient.Authorization;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
@@ -147,7 +148,12 @@ final class SocketIoDocumentService implements DocumentService {
 
     @Override
     public void uploadSummary(SummaryNode.Tree tree, @Nullable String parent, Outcome<String> outcome) {
-        SummaryUpload.start(git, options.concurrentRequests(), tree, parent, outcome);
+        JsonObject small = thalweg ? SmallSummary.body(tree, parent) : null;
+        if (small == null) {
+            SummaryUpload.start(git, options.concurrentRequests(), tree, parent, outcome);
+        } else {
+            git.createSummary(small, outcome);
+        }
     }
 
     @Override
