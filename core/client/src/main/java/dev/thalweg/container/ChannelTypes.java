@@ -1,6 +1,8 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.internal.IdCompressor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -23,6 +23,7 @@ final class DataStores implements PendingOp.Owner {
     private final Container container;
     /* A unique id for this replica; see `ChannelType.create`. */
     private final String replica;
+    private final IdAllocations ids;
     private final Map<String, DataStore> stores = new LinkedHashMap<>();
     private final Map<String, String> aliases = new LinkedHashMap<>();
     private final Map<SharedObject<?, ?>, Channel> byObject = new HashMap<>();
@@ -31,6 +32,7 @@ final class DataStores implements PendingOp.Owner {
     DataStores(Container container) {
         this.container = container;
         replica = container.services.ids().uuid();
+        ids = new IdAllocations(container);
     }
 
     /** Returns the data stores by id, in the order in which they were added. */
@@ -178,6 +180,7 @@ final class DataStores implements PendingOp.Owner {
             case PendingOp.Attach attach -> attach.channel().attachedAt(context.sequenceNumber());
             case PendingOp.Alias alias -> assign(alias.alias(), stores.get(alias.storeId()), context.sequenceNumber());
             case PendingOp.Edit ignored -> {}
+            case PendingOp.Allocate ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}
         }
@@ -201,6 +204,7 @@ final class DataStores implements PendingOp.Owner {
             }
             case PendingOp.Alias ignored -> {}
             case PendingOp.Edit ignored -> {}
+            case PendingOp.Allocate ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}
         }
@@ -236,7 +240,7 @@ final class DataStores implements PendingOp.Owner {
     <C extends SharedObject<?, ?>> Channel create(DataStore store, String channelId, ChannelType<C> type,
             int attachedAt) {
         Channel channel = new Channel(container, store.id(), channelId, type.attributes(),
-                type.create(channelId, replica),
+                type.create(channelId, replica, ids),
                 null, attachedAt);
         add(store, channel);
         return channel;
@@ -313,7 +317,7 @@ final class DataStores implements PendingOp.Owner {
             attributes = ChannelAttributes.read(JsonCasts.object(JsonValue.parse(text), ".attributes"));
             ChannelType<?> type = container.types.find(attributes.type());
             if (type != null) {
-                object = type.load(id, replica, tree);
+                object = type.load(id, replica, tree, ids);
             }
         } catch (ProtocolException e) {
             unreadable = e.getMessage();

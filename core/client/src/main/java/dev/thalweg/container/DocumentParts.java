@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;

@@ -42,6 +42,9 @@ sealed interface PendingOp {
     /** The assignment of an alias to a data store. It has no effect until it is sequenced. */
     record Alias(DataStores owner, String alias, String storeId, String text) implements PendingOp {}
 
+    /** An allocation of compressed ids. */
+    record Allocate(Owner owner, String text) implements PendingOp {}
+
     /** The addition of a blob to the document. */
     record AttachBlob(AttachmentBlobs owner, String localId, String storageId) implements PendingOp {
         @Override

@@ -165,6 +165,7 @@ final class Replacing implements PendingOp.Owner {
             case PendingOp.AttachStore attach ->
                     container.stores.all().containsKey(attach.store().id()) ? "" : create("/" + attach.store().id());
             case PendingOp.Alias alias -> "";
+            case PendingOp.Allocate ignored -> "";
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
             case PendingOp.Repeated repeated -> refusal(container, repeated.edit(), sent);
         };

@@ -102,6 +102,11 @@ final class Submissions {
         }
     }
 
+    /** Adds an operation that the next one depends on. No listener runs between them. */
+    void precede(PendingOp operation) {
+        outbox.add(operation);
+    }
+
     void flush() {
         outbox.flush();
     }

@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryBuilder;

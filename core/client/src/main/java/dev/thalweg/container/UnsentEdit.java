@@ -19,6 +19,7 @@ public record UnsentEdit(String path, JsonValue operation, String reason) {
             case PendingOp.Attach attach -> new UnsentEdit(attach.channel().path(), JsonNull.NULL, reason);
             case PendingOp.AttachStore attach -> new UnsentEdit("/" + attach.store().id(), JsonNull.NULL, reason);
             case PendingOp.Alias alias -> new UnsentEdit("/" + alias.storeId(), JsonNull.NULL, reason);
+            case PendingOp.Allocate ignored -> new UnsentEdit("/", JsonNull.NULL, reason);
             case PendingOp.AttachBlob blob ->
                     new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
             case PendingOp.Repeated repeated -> of(repeated.edit(), reason);

@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;

@@ -22,6 +22,10 @@ public final class Listeners<E> {
         return () -> remove(listener);
     }
 
+    boolean isEmpty() {
+        return listeners.isEmpty();
+    }
+
     /** Notifies all listeners of an event. */
     public void tell(E event) {
         ThrowableCollector.forEach(listeners, listener -> listener.on(event));

@@ -296,6 +296,11 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return host == null || !host.attached() ? 0 : host.reference();
     }
 
+    /** Returns whether the channel has listeners. A DDS can omit the work for events that nobody receives. */
+    protected final boolean hasListeners() {
+        return !listeners.isEmpty();
+    }
+
     /** Returns whether other clients can see the channel. */
     protected final boolean attached() {
         ChannelHost host = this.host;

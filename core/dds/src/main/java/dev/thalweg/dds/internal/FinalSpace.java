@@ -1,4 +1,4 @@
-package dev.thalweg.container;
+package dev.thalweg.dds.internal;
 
 import dev.thalweg.bytes.Hex;
 import dev.thalweg.json.JsonCasts;
@@ -25,17 +25,24 @@ import org.jspecify.annotations.Nullable;
  * the sessions without the six bits that are equal in all UUIDs. The last part has three doubles per cluster: the index
  * of its session, its capacity and its count. In summaries, version 3 has the same format.
  */
-final class FinalSpace implements IdCompressor {
+public final class FinalSpace implements IdCompressor {
     private static final int MAX_CLUSTER = 1 << 20;
-    private static final String FIELD = DocumentFormat.ID_COMPRESSOR;
+    private static final String FIELD = ".idCompressor";
 
     private static final class Cluster {
         final Session session;
         double capacity;
         double count;
+        /* The final id of its first id, and the number of the session's ids before it. */
+        final double base;
+        final double before;
+        final @Nullable Cluster previous;
 
-        Cluster(Session session, double capacity, double count) {
+        Cluster(Session session, double base, double capacity, double count) {
             this.session = session;
+            this.base = base;
+            before = session.before;
+            previous = session.last;
             this.capacity = capacity;
             this.count = count;
         }
@@ -43,13 +50,17 @@ final class FinalSpace implements IdCompressor {
 
     private static final class Session {
         final int index;
+        final String key;
+        @Nullable
+        String uuid;
         /* The total capacity of the session's clusters before the last one. */
         double before;
         @Nullable
         Cluster last;
 
-        Session(int index) {
+        Session(int index, String key) {
             this.index = index;
+            this.key = key;
         }
     }
 
@@ -58,6 +69,54 @@ final class FinalSpace implements IdCompressor {
     private double version = 2;
     private int changedAt;
     private boolean invalid;
+
+    /**
+     * An id in terms of its session.
+     *
+     * @param session the UUID of the session
+     * @param number  the number of the id in the session, from 1
+     */
+    public record SessionId(String session, int number) {}
+
+    /** Creates a space without ids. */
+    public FinalSpace() {}
+
+    /**
+     * Returns what a final id stands for.
+     *
+     * @throws ProtocolException if it has not been allocated
+     */
+    public SessionId resolve(double id) throws ProtocolException {
+        int low = 0;
+        int high = clusters.size();
+        while (low < high) {
+            int middle = low + high >>> 1;
+            Cluster cluster = clusters.get(middle);
+            if (id < cluster.base) {
+                high = middle;
+            } else if (id >= cluster.base + cluster.count) {
+                low = middle + 1;
+            } else {
+                return new SessionId(uuid(cluster.session), (int) (cluster.before + id - cluster.base) + 1);
+            }
+        }
+        throw new ProtocolException("the id " + JsonValue.of(id).toJson() + " has not been allocated");
+    }
+
+    /**
+     * Returns the final id of an id, or -1 if it has not been allocated.
+     *
+     * @throws ProtocolException if the session is not a UUID
+     */
+    public double finalId(String session, int number) throws ProtocolException {
+        Session known = sessions.get(key(session));
+        Cluster cluster = known == null ? null : known.last;
+        while (cluster != null && number <= cluster.before) {
+            cluster = cluster.previous;
+        }
+        return cluster == null || number > cluster.before + cluster.count ? -1
+                : cluster.base + number - cluster.before - 1;
+    }
 
     @Override
     public int changedAt() {
@@ -102,9 +161,9 @@ final class FinalSpace implements IdCompressor {
         List<Session> byIndex = new ArrayList<>();
         int at = 4;
         for (; at < 4 + 2 * sessionCount; at += 2) {
-            Session session = new Session(byIndex.size());
+            Session session = new Session(byIndex.size(), Hex.encode(bytes, 8 * at, 8 * at + 16));
             byIndex.add(session);
-            sessions.put(Hex.encode(bytes, 8 * at, 8 * at + 16), session);
+            sessions.put(session.key, session);
         }
         for (; at < words; at += 3) {
             double index = number(bytes, at);
@@ -144,7 +203,7 @@ final class FinalSpace implements IdCompressor {
         changedAt = sequenceNumber;
         Session session = known;
         if (session == null) {
-            session = new Session(sessions.size());
+            session = new Session(sessions.size(), name);
             sessions.put(name, session);
         }
         if (cluster == null) {
@@ -191,7 +250,8 @@ final class FinalSpace implements IdCompressor {
         if (before != null) {
             session.before += before.capacity;
         }
-        Cluster cluster = new Cluster(session, capacity, count);
+        Cluster last = last();
+        Cluster cluster = new Cluster(session, last == null ? 0 : last.base + last.capacity, capacity, count);
         session.last = cluster;
         clusters.add(cluster);
     }
@@ -225,6 +285,26 @@ final class FinalSpace implements IdCompressor {
             out[i] = (byte) (words[i / 4] >>> 8 * (i % 4));
         }
         return Hex.encode(out);
+    }
+
+    /* The inverse of `key`. */
+    private static String uuid(Session session) {
+        byte[] bytes = session.uuid == null ? Hex.decode(session.key) : null;
+        if (bytes != null) {
+            char[] digits = "00000000-0000-4000-8000-000000000000".toCharArray();
+            int bit = 0;
+            for (int i = digits.length - 1; i >= 0; i--) {
+                if (digits[i] != '-' && i != 14) {
+                    int digit = i == 19 ? 8 : 0;
+                    for (int k = 0; k < (i == 19 ? 2 : 4); k++, bit++) {
+                        digit |= (bytes[bit >> 3] >> (bit & 7) & 1) << k;
+                    }
+                    digits[i] = "0123456789abcdef".charAt(digit);
+                }
+            }
+            session.uuid = new String(digits);
+        }
+        return session.uuid == null ? "" : session.uuid;
     }
 
     private static int word(byte[] bytes, int from) {

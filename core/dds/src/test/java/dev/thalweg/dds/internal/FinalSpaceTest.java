@@ -1,4 +1,4 @@
-package dev.thalweg.container;
+package dev.thalweg.dds.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,18 +1,18 @@
-package dev.thalweg.container;
+package dev.thalweg.dds.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the compressed ids of a document, as Fluid's ID compressor does. This client allocates none. It applies the
- * allocations of other clients, so that they can continue from a summary that was written here.
+ * Tracks the compressed ids of a document, as Fluid's ID compressor does. It applies the sequenced allocations of all
+ * clients; {@link DocumentIds} makes those of this client.
  */
 /*
  * This is an interface so that TeaVM can omit the implementation from programs that use
  * `ChannelTypes.withoutIdCompressor`.
  */
-interface IdCompressor {
+public interface IdCompressor {
     /** Returns the sequence number of the last allocation, or 0 if there was none. */
     int changedAt();
 
