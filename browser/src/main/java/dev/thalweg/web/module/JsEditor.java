@@ -24,7 +24,7 @@ abstract class JsEditor<C> {
     private boolean capturing;
 
     @JSFunctor
-    private interface Task extends JSObject {
+    interface Task extends JSObject {
         void run();
     }
 
@@ -44,7 +44,7 @@ abstract class JsEditor<C> {
     }
 
     @JSBody(params = "task", script = "queueMicrotask(task);")
-    private static native void queueMicrotask(Task task);
+    static native void queueMicrotask(Task task);
 
     final Editor<C> editor() {
         return editor;

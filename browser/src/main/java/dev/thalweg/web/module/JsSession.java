@@ -252,11 +252,18 @@ public final class JsSession {
         }
         if (!sending) {
             sending = true;
-            timers.schedule(0, () -> {
-                sending = false;
-                document.edited();
-            });
+            // A timer would delay each keystroke, but saves a store many writes.
+            if (store == null) {
+                JsEditor.queueMicrotask(this::send);
+            } else {
+                timers.schedule(0, this::send);
+            }
         }
+    }
+
+    private void send() {
+        sending = false;
+        document.edited();
     }
 
     private void present(EphemeralChange change) {

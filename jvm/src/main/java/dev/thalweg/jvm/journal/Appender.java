@@ -7,9 +7,11 @@ import java.nio.channels.FileChannel;
 /** Appends to a file and combines small writes. */
 final class Appender {
     private static final int ROOM = 1 << 18;
+    /* Most groups of writes are a few keystrokes. */
+    private static final int FIRST_ROOM = 512;
 
     private final FileChannel channel;
-    private final ByteBuffer gathered = ByteBuffer.allocate(ROOM);
+    private ByteBuffer gathered = ByteBuffer.allocate(FIRST_ROOM);
     private long written;
     private boolean any;
 
@@ -31,6 +33,10 @@ final class Appender {
     long append(ByteBuffer piece) throws IOException {
         any = true;
         long place = place();
+        if (piece.remaining() > gathered.remaining() && gathered.capacity() < ROOM) {
+            long needed = (long) gathered.position() + piece.remaining();
+            gathered = ByteBuffer.allocate((int) Math.min(ROOM, 2 * needed)).put(gathered.flip());
+        }
         if (piece.remaining() > gathered.remaining()) {
             flush();
         }

@@ -3,7 +3,7 @@ package dev.thalweg.server.sync;
 import dev.thalweg.server.session.TenantExecutor;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +28,9 @@ final class DocumentQueues {
 
     /** @param maxPerTenant number of documents of one tenant that run concurrently, at least 1 */
     DocumentQueues(int maxThreads, int maxPerTenant, ThreadFactory factory) {
-        threads = new ThreadPoolExecutor(maxThreads, maxThreads, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(), factory, new ThreadPoolExecutor.DiscardPolicy());
-        threads.allowCoreThreadTimeOut(true);
+        // The thread that was used last gets the next task, so a light load needs few. The turns limit their number.
+        threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
+                new SynchronousQueue<>(), factory, new ThreadPoolExecutor.DiscardPolicy());
         turns = new TenantExecutor(threads, maxThreads, maxPerTenant);
     }
 
