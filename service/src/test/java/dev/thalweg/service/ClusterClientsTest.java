@@ -269,6 +269,20 @@ class ClusterClientsTest {
         }
     }
 
+    /* One of the nodes owns the text, and the others relay. */
+    @Test
+    void clientsWithAndWithoutBinaryMessagesEditOneText() throws Exception {
+        List<Typist> typists = new ArrayList<>();
+        try {
+            for (int i = 0; i < 6; i++) {
+                typists.add(new Typist(i + "-typist", cluster.nodes.get(i / 2).address(), "mixed", i % 2 == 0));
+            }
+            Typist.typeTogether(typists);
+        } finally {
+            typists.forEach(Typist::close);
+        }
+    }
+
     @Test
     void aTextThatTheCommandDeletesIsGoneOnAllNodes() throws Exception {
         try (ThalwegClient first = client(0); ThalwegClient second = client(1); ThalwegClient third = client(2)) {

@@ -40,7 +40,7 @@ final class SimulatedService {
     String id = "first";
     /** Whether pulls are answered as by released services, without id, position and digest. */
     boolean released;
-    /** Whether the sockets carry binary messages. */
+    /** Whether new sockets carry binary messages. */
     boolean binary;
     /** Whether the service sends heartbeats, and whether it accepts pushes on new sockets. */
     boolean heartbeats = true;
@@ -69,7 +69,7 @@ final class SimulatedService {
         return now;
     }
 
-    private Subscription after(double millis, Runnable task) {
+    Subscription after(double millis, Runnable task) {
         Alarm alarm = new Alarm(now + Math.max(0, millis), scheduled++, task);
         alarms.add(alarm);
         return () -> alarms.remove(alarm);
@@ -238,6 +238,7 @@ final class SimulatedService {
         boolean lost;
         private double busyUntil;
         private boolean over;
+        private final boolean bytes = binary;
 
         Line(String url, Listener listener) {
             this.listener = listener;
@@ -261,15 +262,15 @@ final class SimulatedService {
 
         @Override
         public boolean carriesBytes() {
-            return binary;
+            return bytes;
         }
 
         @Override
-        public void sendBytes(byte[] bytes) {
-            traffic += bytes.length;
+        public void sendBytes(byte[] frame) {
+            traffic += frame.length;
             after(LATENCY, () -> {
                 if (!lost && !over && member != null) {
-                    member.received(new HubConnection.Request(bytes, refusal));
+                    member.received(new HubConnection.Request(frame, refusal));
                 }
             });
         }

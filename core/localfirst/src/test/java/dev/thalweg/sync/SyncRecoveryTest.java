@@ -31,16 +31,31 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions whose service is restored, loses events, is another one, or deletes the document. */
+@ParameterizedClass(name = "binary messages: {0}")
+@ValueSource(booleans = {false, true})
 class SyncRecoveryTest {
     private static final String STREAM = "t/d";
     private static final String TOKEN = "e30." + Base64.encodeForUrl(Utf8.encode("{}")) + ".key";
     private static final double MINUTE = 60_000;
 
-    private SimulatedService service = new SimulatedService();
+    private final boolean binary;
+    private SimulatedService service;
+
+    SyncRecoveryTest(boolean binary) {
+        this.binary = binary;
+        service = newService();
+    }
+
+    private SimulatedService newService() {
+        SimulatedService created = new SimulatedService();
+        created.binary = binary;
+        return created;
+    }
 
     private final class Device implements SyncSession.Listener<TextChange> {
         final TextDocument text;
@@ -283,7 +298,7 @@ class SyncRecoveryTest {
     }
 
     private long trafficOfKeystrokes(int openings) throws ProtocolException {
-        service = new SimulatedService();
+        service = newService();
         Device ann = new Device("ann");
         for (int i = 0; i < openings; i++) {
             String agent = "opening-" + (100_000 + i);
@@ -316,7 +331,7 @@ class SyncRecoveryTest {
     @Test
     void devicesThatReportSyncedAreEqual() {
         for (int seed = 0; seed < 40; seed++) {
-            service = new SimulatedService();
+            service = newService();
             play(new Random(seed), "seed " + seed);
         }
     }

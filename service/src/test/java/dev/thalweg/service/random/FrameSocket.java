@@ -21,6 +21,7 @@ final class FrameSocket implements WebSocket.Listener, AutoCloseable {
     private final StringBuilder partial = new StringBuilder();
     private final List<String> received = new ArrayList<>();
     private int pongs;
+    private boolean withinBinary;
     private @Nullable String closed;
 
     FrameSocket(String address, String target) throws Exception {
@@ -33,6 +34,13 @@ final class FrameSocket implements WebSocket.Listener, AutoCloseable {
         if (closed() == null) {
             // A failure means that the service closes the socket, which onClose reports.
             socket.sendText(text, true).exceptionally(failure -> socket).join();
+        }
+    }
+
+    /** Sends a binary frame; does nothing if the socket has ended. */
+    void send(byte[] bytes) {
+        if (closed() == null) {
+            socket.sendBinary(ByteBuffer.wrap(bytes), true).exceptionally(failure -> socket).join();
         }
     }
 
@@ -91,6 +99,19 @@ final class FrameSocket implements WebSocket.Listener, AutoCloseable {
                 notifyAll();
             }
         }
+        from.request(1);
+        return null;
+    }
+
+    /** Keeps the type of a binary frame, as {@code binary 3}. */
+    @Override
+    public synchronized @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
+        if (!withinBinary && data.hasRemaining()) {
+            withinBinary = true;
+            received.add("binary " + data.get());
+            notifyAll();
+        }
+        withinBinary &= !last;
         from.request(1);
         return null;
     }

@@ -83,6 +83,7 @@ class RandomInputTest {
             for (Socket socket : samples.sockets()) {
                 senders.add(() -> frames(service.address(), socket, samples, inputs / 6, seed));
             }
+            senders.add(() -> BinaryFrames.send(service.address(), inputs / 6, seed));
             Map<String, Integer> all = new TreeMap<>();
             for (Future<Map<String, Integer>> result : threads.invokeAll(senders)) {
                 result.get().forEach((outcome, count) -> all.merge(outcome, count, Integer::sum));
