@@ -1,0 +1,258 @@
+package dev.thalweg.dds.tree;
+
+import dev.thalweg.dds.ChannelAttributes;
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.tree.internal.Commit;
+import dev.thalweg.dds.tree.internal.Editor;
+import dev.thalweg.dds.tree.internal.Node;
+import dev.thalweg.dds.tree.internal.TreeKernel;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.storage.SummaryNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A collaborative tree of objects, maps, arrays and leaves, with a schema that is stored in the document. Edits apply
+ * optimistically. They refer to nodes and not to paths, so an edit reaches its node wherever other clients move it.
+ *
+ * <p>{@link #initialize} a new tree once, then read and edit it from its {@link #root}. Every edit is checked against
+ * the stored schema. Edits throw an {@link IllegalStateException} if the channel does not accept them.
+ *
+ * <p>Compatible with Fluid's SharedTree.
+ */
+public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> {
+    /** The channel type. It needs a container with an ID compressor. */
+    public static final ChannelType<SharedTree> TYPE = new Type();
+
+    final TreeKernel kernel;
+    private final TreeEvents events;
+
+    private SharedTree(String id, TreeKernel kernel) {
+        super(id, kernel);
+        this.kernel = kernel;
+        events = new TreeEvents(this);
+        kernel.connect(new Host());
+    }
+
+    @Override
+    public ChannelType<SharedTree> type() {
+        return TYPE;
+    }
+
+    /** Returns the stored schema. It is the same object until the schema changes. */
+    public TreeSchema schema() {
+        return kernel.schema();
+    }
+
+    /** Returns whether some client has initialized the tree. */
+    public boolean initialized() {
+        return !schema().nodes().isEmpty() || schema().root().kind() != FieldSchema.Kind.FORBIDDEN;
+    }
+
+    /** Returns the root, or null if the tree is not initialized or its optional root is empty. */
+    public @Nullable TreeNode root() {
+        return wrapOrNull(kernel.root());
+    }
+
+    /**
+     * Sets the first schema and content. If several clients do so concurrently, the first one wins, and the others lose
+     * the edits that they have made meanwhile. It is best done before the document is attached.
+     *
+     * @param root null if the root is optional and empty
+     * @throws IllegalStateException    if the tree is initialized, or during a transaction
+     * @throws IllegalArgumentException if the content violates the schema
+     */
+    public void initialize(TreeSchema schema, @Nullable TreeContent root) {
+        if (initialized()) {
+            throw new IllegalStateException("tree " + id() + " is already initialized");
+        }
+        edit(editor -> editor.initialize(schema, root));
+    }
+
+    /**
+     * Replaces the schema by one that allows more. Does nothing if they are equal. An upgrade and the concurrent edits
+     * of other clients exclude each other: what is sequenced later is lost. Listeners then receive its reversal.
+     *
+     * @throws IllegalArgumentException if the stored schema allows something that the new one does not
+     * @throws IllegalStateException    if the tree is not initialized, or during a transaction
+     */
+    public void upgradeSchema(TreeSchema schema) {
+        if (!initialized()) {
+            throw new IllegalStateException("tree " + id() + " is not initialized");
+        }
+        edit(editor -> editor.upgrade(schema));
+    }
+
+    /**
+     * Replaces the root.
+     *
+     * @param root null to clear an optional root
+     * @throws IllegalArgumentException if the content violates the schema
+     */
+    public void setRoot(@Nullable TreeContent root) {
+        edit(editor -> editor.setRoot(root));
+    }
+
+    /**
+     * Makes several edits as one commit, which other clients apply and which is undone as a whole. If {@code edits}
+     * throws, its edits are reverted and nothing is sent. Transactions can be nested.
+     */
+    public void transaction(Runnable edits) {
+        transaction(List.of(), edits);
+    }
+
+    /**
+     * Makes a {@linkplain #transaction(Runnable) transaction} that has no effect on any client if a concurrent edit
+     * that is sequenced before it removes one of some nodes.
+     *
+     * @param required the nodes, which must be in the document now
+     */
+    public void transaction(List<TreeNode> required, Runnable edits) {
+        Subscription hold = holdMessages();
+        try {
+            edit(editor -> {
+                required.forEach(node -> editor.require(own(node)));
+                edits.run();
+            });
+        } finally {
+            hold.cancel();
+        }
+    }
+
+    /**
+     * Starts to record this client's edits for undo and redo.
+     *
+     * @param limit the number of edits that can be undone, at least 1
+     */
+    public TreeHistory history(int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit must be at least 1, was " + limit);
+        }
+        return new TreeHistory(this, limit);
+    }
+
+    /** Returns a new UUID, like those that identifier fields get by default. */
+    public String newIdentifier() {
+        return kernel.newIdentifier();
+    }
+
+    TreeNode wrap(Node node) {
+        TreeNode wrapper = node.wrapper;
+        if (wrapper == null) {
+            wrapper = new TreeNode(this, node);
+            node.wrapper = wrapper;
+        }
+        return wrapper;
+    }
+
+    @Nullable
+    TreeNode wrapOrNull(@Nullable Node node) {
+        return node == null ? null : wrap(node);
+    }
+
+    Node own(TreeNode node) {
+        if (node.tree() != this) {
+            throw new IllegalArgumentException("the node of type " + node.type() + " belongs to another tree");
+        }
+        return node.current();
+    }
+
+    Subscription counted(Subscription subscription) {
+        return events.counted(subscription);
+    }
+
+    void edit(Listener<Editor> edits) {
+        commit(edits, TreeCommit.Kind.EDIT, () -> {});
+    }
+
+    void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
+        commit(editor -> editor.revert(commit), kind, done);
+    }
+
+    void announce(List<TreeEvent> changes) {
+        tell(changes);
+    }
+
+    boolean subscribed() {
+        return hasListeners();
+    }
+
+    private void commit(Listener<Editor> edits, TreeCommit.Kind kind, Runnable done) {
+        if (kernel.editing()) {
+            kernel.edit(edits);
+            return;
+        }
+        events.beforeEdit();
+        Commit commit = kernel.edit(edits);
+        done.run();
+        events.afterEdit(commit == null || !commit.revertible() || !hasListeners() ? null
+                : new TreeCommit(this, commit, kind));
+    }
+
+    private final class Host implements TreeKernel.Host {
+        @Override
+        public boolean attached() {
+            return SharedTree.this.attached();
+        }
+
+        @Override
+        public int reference() {
+            return SharedTree.this.reference();
+        }
+
+        @Override
+        public void submit(ChannelOperation operation) {
+            SharedTree.this.submit(operation);
+        }
+
+        @Override
+        public void changing() {
+            events.watch();
+        }
+
+        @Override
+        public void received() {
+            if (events.schedule()) {
+                afterMessage(events::afterMessage);
+            }
+        }
+
+        @Override
+        public void rolledBack() {
+            events.afterEdit(null);
+        }
+    }
+
+    private static final class Type implements ChannelType<SharedTree> {
+        @Override
+        public ChannelAttributes attributes() {
+            return ChannelAttributes.of("https://graph.microsoft.com/types/tree", "0.0.0");
+        }
+
+        @Override
+        public SharedTree create(String id, String replica) {
+            return create(id, replica, DocumentIds.alone(replica));
+        }
+
+        @Override
+        public SharedTree create(String id, String replica, DocumentIds ids) {
+            return new SharedTree(id, new TreeKernel(ids));
+        }
+
+        @Override
+        public SharedTree load(String id, String replica, SummaryNode.Tree summary) throws ProtocolException {
+            return load(id, replica, summary, DocumentIds.alone(replica));
+        }
+
+        @Override
+        public SharedTree load(String id, String replica, SummaryNode.Tree summary, DocumentIds ids)
+                throws ProtocolException {
+            return new SharedTree(id, TreeKernel.load(summary, ids));
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.thalweg.dds.tree;
+
+import dev.thalweg.dds.tree.internal.Node;
+import dev.thalweg.dds.tree.internal.TreeKernel;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.ThrowableCollector;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Notifies the listeners of a tree and of its nodes. Changes are only recorded while there are listeners. */
+final class TreeEvents {
+    private final SharedTree tree;
+    private int nodeListeners;
+    private boolean scheduled;
+
+    TreeEvents(SharedTree tree) {
+        this.tree = tree;
+    }
+
+    /** Counts a listener of a node until its subscription is cancelled. */
+    Subscription counted(Subscription subscription) {
+        nodeListeners++;
+        boolean[] cancelled = {false};
+        return () -> {
+            if (!cancelled[0]) {
+                cancelled[0] = true;
+                nodeListeners--;
+                subscription.cancel();
+            }
+        };
+    }
+
+    /** Called before the tree changes. */
+    void watch() {
+        if (nodeListeners > 0 || tree.subscribed()) {
+            tree.kernel.watch();
+        }
+    }
+
+    /** Returns whether {@link #afterMessage} has yet to be scheduled for the current message. */
+    boolean schedule() {
+        boolean first = !scheduled;
+        scheduled = true;
+        return first;
+    }
+
+    /** Called before an edit. A listener of the container can make one before the events of a message are due. */
+    void beforeEdit() {
+        if (scheduled) {
+            tell(false, null);
+        }
+        watch();
+    }
+
+    void afterEdit(@Nullable TreeCommit commit) {
+        try {
+            tell(true, commit);
+        } finally {
+            if (scheduled) {
+                watch();
+            }
+        }
+    }
+
+    void afterMessage() {
+        scheduled = false;
+        tree.kernel.tidy();
+        tell(false, null);
+    }
+
+    private void tell(boolean local, @Nullable TreeCommit commit) {
+        TreeKernel.Changes changes = tree.kernel.changes();
+        if (changes == null && commit == null) {
+            return;
+        }
+        List<TreeEvent> events = new ArrayList<>();
+        if (commit != null) {
+            events.add(new TreeEvent.Committed(commit));
+        }
+        if (changes != null) {
+            collect(changes, local, events);
+        }
+        try {
+            ThrowableCollector.forEach(events, this::tell);
+        } finally {
+            if (commit != null) {
+                commit.announced();
+            }
+        }
+    }
+
+    private void collect(TreeKernel.Changes changes, boolean local, List<TreeEvent> events) {
+        if (changes.schema()) {
+            events.add(new TreeEvent.SchemaChanged(local));
+        }
+        if (changes.root()) {
+            events.add(new TreeEvent.RootChanged(local));
+        }
+        List<TreeEvent> subtrees = new ArrayList<>();
+        Set<Node> seen = new HashSet<>();
+        changes.nodes().forEach((node, keys) -> {
+            if (node.wrapper != null || tree.subscribed()) {
+                Collections.sort(keys);
+                events.add(new TreeEvent.NodeChanged(tree.wrap(node), List.copyOf(keys), local));
+            }
+            for (Node each = node; nodeListeners > 0 && each != null && seen.add(each); each = each.parent()) {
+                if (each.wrapper != null && each.wrapper.subtreeListeners != null) {
+                    subtrees.add(new TreeEvent.SubtreeChanged(each.wrapper, local));
+                }
+            }
+        });
+        events.addAll(subtrees);
+    }
+
+    private void tell(TreeEvent event) {
+        if (event instanceof TreeEvent.SubtreeChanged changed) {
+            if (changed.node().subtreeListeners != null) {
+                changed.node().subtreeListeners.tell(changed);
+            }
+            return;
+        }
+        try {
+            if (event instanceof TreeEvent.NodeChanged changed && changed.node().nodeListeners != null) {
+                changed.node().nodeListeners.tell(changed);
+            }
+        } finally {
+            tree.announce(List.of(event));
+        }
+    }
+}

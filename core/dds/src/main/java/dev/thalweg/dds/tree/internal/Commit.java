@@ -1,0 +1,118 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.json.JsonValue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An edit or a transaction of any client. */
+public final class Commit {
+    static final int NEVER = Integer.MAX_VALUE;
+    /** The reference of the trunk, which has seen every sequenced commit. */
+    static final int TRUNK = NEVER - 1;
+
+    final Revision revision;
+    int reference;
+    int sequenceNumber = NEVER;
+    /** What its author meant. */
+    List<Change> changes = List.of();
+    /** Its effect on the trunk if it was loaded from a summary, which has both forms. */
+    @Nullable
+    List<Change> loaded;
+    /** The sequence number of the first concurrent commit that excludes this one because of a schema change. */
+    int droppedAt = NEVER;
+    /** The sequence number of the first concurrent commit; see {@link Change#exclusive}. */
+    int overtakenAt = NEVER;
+    /** The newest effective commit, and schema change, of the same author that was pending when this one was made. */
+    @Nullable
+    Commit previous;
+    @Nullable
+    Commit previousSchema;
+    /** Whether this client made it, or restored it as its own. */
+    boolean local;
+    /** The index in the trunk from which on all commits up to this one have the same author. */
+    int runStart;
+    /** Other revisions that its encoding refers to. */
+    List<Revision> mentions = List.of();
+    /** Fluid's {@code customMetadata}. */
+    @Nullable
+    JsonValue metadata;
+    /** While it is applied: the changes that were applied, and what takes them back. */
+    List<Change> applied = List.of();
+    final Log log = new Log();
+    /** While it is pending: the operation. */
+    @Nullable
+    TreeOperation operation;
+    /** What undoes it, once that has been asked for. */
+    @Nullable
+    List<Inverse> inverse;
+    /** The order of its revision when it was made. */
+    int firstOrder;
+    boolean rolledBack;
+
+    Commit(Revision revision, int reference) {
+        this.revision = revision;
+        this.reference = reference;
+    }
+
+    /** Returns whether it was taken back before it was sent. */
+    public boolean rolledBack() {
+        return rolledBack;
+    }
+
+    /** Returns whether it is of a kind that can be undone. */
+    public boolean revertible() {
+        return !changesSchema(changes);
+    }
+
+    /** Returns its effect for an author that has processed all messages up to a reference, or on the trunk. */
+    List<Change> changesAt(int seen) {
+        if (seen == TRUNK && loaded != null) {
+            return loaded;
+        }
+        return droppedAt <= seen ? List.of() : changes;
+    }
+
+    /** Notes a concurrent commit of another author that was sequenced before this one. */
+    void overtakenBy(Commit other) {
+        List<Change> effect = other.changesAt(TRUNK);
+        int at = other.sequenceNumber;
+        if (!effect.isEmpty()) {
+            overtakenAt = Math.min(overtakenAt, at);
+        }
+        // Fluid also rebases a commit over its pending predecessors as soon as another one comes between.
+        boolean crosses = !effect.isEmpty() || (previous != null && previous.sequenceNumber > at);
+        if (changesSchema(effect) || (crosses && changesSchema(changes))
+                || (previousSchema != null && previousSchema.sequenceNumber > at)) {
+            droppedAt = Math.min(droppedAt, at);
+        }
+    }
+
+    /** Records the commit of the same author before this one, if it was pending. */
+    void follow(@Nullable Commit before) {
+        previous = null;
+        previousSchema = null;
+        if (before != null && before.sequenceNumber > reference) {
+            List<Change> effect = before.changesAt(reference);
+            previous = effect.isEmpty() ? pending(before.previous) : before;
+            previousSchema = changesSchema(effect) ? before : pending(before.previousSchema);
+        }
+    }
+
+    /** Returns whether concurrent commits can matter for it even if they leave the schema alone. */
+    boolean fragile() {
+        return previousSchema != null || changesSchema(changes) || (!changes.isEmpty() && changes.get(0).exclusive);
+    }
+
+    private @Nullable Commit pending(@Nullable Commit commit) {
+        return commit != null && commit.sequenceNumber > reference && commit.droppedAt > reference ? commit : null;
+    }
+
+    static boolean changesSchema(List<Change> changes) {
+        for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i).schema != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

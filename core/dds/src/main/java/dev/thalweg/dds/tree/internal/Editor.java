@@ -1,0 +1,307 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeSchema;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the edits of one commit. Each one is checked and applied at once, so that the next one sees it. In the end they
+ * are taken back, and their net effect becomes the commit.
+ */
+public final class Editor {
+    private final Forest forest;
+    private final Contents contents;
+    private final Revision revision;
+    private final Log log = new Log();
+    private final Change draft = new Change();
+    /* The schemas before and after the draft, if the commit changes the schema. */
+    private @Nullable StoredSchema before;
+    private @Nullable StoredSchema after;
+    private int edits;
+    private int depth;
+
+    Editor(Forest forest, Contents contents, Revision revision) {
+        this.forest = forest;
+        this.contents = contents;
+        this.revision = revision;
+    }
+
+    /** Sets the first schema and root. */
+    public void initialize(TreeSchema schema, @Nullable TreeContent root) {
+        requireAlone("a tree cannot be initialized");
+        if (schema.root().kind() == FieldSchema.Kind.FORBIDDEN) {
+            throw new IllegalArgumentException("the schema allows no root");
+        }
+        // The root field is empty at first, so it can only become required afterwards.
+        boolean optional = schema.root().kind() == FieldSchema.Kind.OPTIONAL;
+        if (root == null && !optional) {
+            throw new IllegalArgumentException("the root is required");
+        }
+        before = StoredSchema.of(optional ? schema
+                : new TreeSchema(new FieldSchema(FieldSchema.Kind.OPTIONAL, schema.root().types()), schema.nodes()));
+        after = optional ? null : StoredSchema.of(schema);
+        forest.apply(Change.of(before), false, log);
+        if (root != null) {
+            setRoot(root);
+        }
+    }
+
+    /** Replaces the schema by one that allows more. */
+    public void upgrade(TreeSchema schema) {
+        requireAlone("the schema cannot be upgraded");
+        TreeSchema stored = forest.schema.schema();
+        String missing = SchemaRules.missing(schema, stored);
+        if (missing != null) {
+            throw new IllegalArgumentException("the new schema does not allow " + missing);
+        }
+        if (SchemaRules.missing(stored, schema) != null) {
+            before = StoredSchema.of(schema);
+        }
+    }
+
+    /** Replaces or clears the root. */
+    public void setRoot(@Nullable TreeContent content) {
+        if (forest.schema.schema().root().kind() == FieldSchema.Kind.FORBIDDEN) {
+            throw new IllegalStateException("the tree is not initialized");
+        }
+        set(forest.top, Forest.ROOT_KEY, content);
+    }
+
+    /** Replaces or clears the child under a key. */
+    public void set(Node owner, String key, @Nullable TreeContent content) {
+        owner.requireKeys();
+        requireInDocument(owner);
+        List<String> allowed;
+        if (forest.schemaOf(owner.type()) instanceof NodeSchema.MapNode map) {
+            allowed = map.types();
+        } else {
+            FieldSchema field = forest.fieldOf(owner, key);
+            if (field == null || field.kind() == FieldSchema.Kind.FORBIDDEN) {
+                throw new IllegalArgumentException(owner.type() + " has no field \"" + key + "\"");
+            }
+            if (field.kind() == FieldSchema.Kind.IDENTIFIER) {
+                throw new IllegalArgumentException(Contents.where(owner.type(), key) + " cannot change");
+            }
+            if (content == null && field.kind() == FieldSchema.Kind.REQUIRED) {
+                throw new IllegalArgumentException(Contents.where(owner.type(), key) + " is required");
+            }
+            allowed = field.types();
+        }
+        Node node = content == null ? null : contents.build(content, allowed, owner.type(), key);
+        Slot slot = owner.slot(key);
+        if (node != null) {
+            build(node, slot, revision.fresh());
+        }
+        edits++;
+        apply(new Step(Step.SET, node, slot, revision.fresh()));
+    }
+
+    /** Inserts new elements, and adds their nodes to a list. */
+    public void insert(Node array, int index, List<? extends TreeContent> elements, List<Node> inserted) {
+        Cell anchor = anchor(array, index);
+        List<String> allowed = elementTypes(array);
+        for (TreeContent element : elements) {
+            inserted.add(contents.build(element, allowed, array.type(), null));
+        }
+        edits++;
+        for (Node node : inserted) {
+            Name name = revision.fresh();
+            anchor = create(array, anchor, name);
+            build(node, anchor, name);
+            apply(new Step(Step.PLACE, node, anchor, name));
+        }
+    }
+
+    /** Removes a range of elements. */
+    public void remove(Node array, int start, int end) {
+        edits++;
+        for (Node node : range(array, start, end)) {
+            apply(new Step(Step.DETACH, node, null, revision.fresh()));
+        }
+    }
+
+    /** Moves a range of elements. */
+    public void move(Node array, int index, Node source, int start, int end) {
+        Cell anchor = anchor(array, index);
+        List<Node> nodes = range(source, start, end);
+        if (source != array) {
+            List<String> allowed = elementTypes(array);
+            for (Node node : nodes) {
+                Contents.allow(node.type(), allowed, array.type(), null);
+                if (node.contains(array)) {
+                    throw new IllegalArgumentException("a node of type " + node.type() + " cannot move into itself");
+                }
+            }
+        } else if (index > start && index < end) {
+            // Fluid puts the nodes in front of the range in this case.
+            anchor = anchor(array, start);
+        }
+        edits++;
+        // The ids of the move and of its cells are two ranges, so that each end is one mark.
+        int first = revision.maxId + 1;
+        for (int i = 0; i < nodes.size(); i++) {
+            anchor = create(array, anchor, revision.name(first + nodes.size() + i));
+            apply(new Step(Step.PLACE, nodes.get(i), anchor, revision.name(first + i)));
+        }
+    }
+
+    /** Adds the constraint that a node is in the document. */
+    public void require(Node node) {
+        requireInDocument(node);
+        draft.require(node);
+    }
+
+    /** Undoes a commit. */
+    public void revert(Commit commit) {
+        requireAlone("an edit cannot be undone");
+        List<Inverse> steps = commit.droppedAt == Commit.NEVER ? Inverse.of(commit) : List.of();
+        for (boolean again = true; again;) {
+            back(0, 0, 0, 0, 0);
+            for (Inverse inverse : steps) {
+                Place place = inverse.place();
+                int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
+                apply(new Step(kind, inverse.node(), place, revision.fresh()));
+            }
+            // The old place of a node may have been moved into the node since. The node stays where it is then.
+            List<Inverse> possible = new ArrayList<>();
+            for (Inverse inverse : steps) {
+                Node parent = inverse.node() == null ? null : inverse.node().above();
+                if (parent == null || inverse.node() == null || !inverse.node().contains(parent)) {
+                    possible.add(inverse);
+                }
+            }
+            again = possible.size() < steps.size();
+            steps = possible;
+        }
+    }
+
+    /** Runs edits, and takes them back if they throw. */
+    void run(Listener<Editor> body) {
+        int logged = log.size;
+        int builds = draft.builds.size();
+        int cells = draft.cells.size();
+        int steps = draft.steps.size();
+        int required = draft.required.size();
+        boolean done = false;
+        depth++;
+        try {
+            body.on(this);
+            done = true;
+        } finally {
+            depth--;
+            if (!done) {
+                back(logged, builds, cells, steps, required);
+            }
+        }
+    }
+
+    /** Takes the edits back and returns their net effect. */
+    List<Change> finish() {
+        forest.revert(log, 0);
+        if (edits > 1) {
+            keepLastSteps();
+        }
+        if (before == null) {
+            return draft.steps.isEmpty() ? List.of() : List.of(draft);
+        }
+        List<Change> changes = new ArrayList<>();
+        changes.add(Change.of(before));
+        if (!draft.steps.isEmpty()) {
+            changes.add(draft);
+        }
+        if (after != null) {
+            changes.add(Change.of(after));
+        }
+        return changes;
+    }
+
+    /* A step names where its node ends or what its slot holds, so the last one for each says everything. */
+    private void keepLastSteps() {
+        Map<@Nullable Object, Step> last = new LinkedHashMap<>();
+        for (Step step : draft.steps) {
+            last.put(step.kind == Step.SET ? step.target : step.node, step);
+        }
+        draft.steps.clear();
+        draft.steps.addAll(last.values());
+    }
+
+    private void back(int logged, int builds, int cells, int steps, int required) {
+        forest.revert(log, logged);
+        truncate(draft.builds, builds);
+        truncate(draft.cells, cells);
+        truncate(draft.steps, steps);
+        truncate(draft.required, required);
+    }
+
+    private static void truncate(List<?> list, int size) {
+        while (list.size() > size) {
+            list.remove(list.size() - 1);
+        }
+    }
+
+    private void apply(Step step) {
+        draft.steps.add(step);
+        forest.apply(step, log);
+    }
+
+    private void build(Node node, Place place, Name name) {
+        node.place = place;
+        name.built = node;
+        draft.builds.add(name);
+        forest.build(name, log);
+    }
+
+    private Cell create(Node array, @Nullable Cell anchor, Name name) {
+        Change.NewCell created = new Change.NewCell(new Cell(array), anchor, name);
+        name.created = created.cell();
+        draft.cells.add(created);
+        forest.create(created, log);
+        return created.cell();
+    }
+
+    private List<String> elementTypes(Node array) {
+        return forest.schemaOf(array.type()) instanceof NodeSchema.ArrayNode schema ? schema.types() : List.of();
+    }
+
+    private @Nullable Cell anchor(Node array, int index) {
+        Cells cells = array.cells();
+        requireInDocument(array);
+        if (index < 0 || index > cells.size()) {
+            throw new IndexOutOfBoundsException("the index must be from 0 to " + cells.size() + ", was " + index);
+        }
+        return index == 0 ? null : cells.filled(index - 1);
+    }
+
+    private List<Node> range(Node array, int start, int end) {
+        int size = array.cells().size();
+        requireInDocument(array);
+        if (start < 0 || end < start || end > size) {
+            throw new IndexOutOfBoundsException(
+                    "the range from " + start + " to " + end + " is not in an array of size " + size);
+        }
+        List<Node> nodes = new ArrayList<>(end - start);
+        for (int i = start; i < end; i++) {
+            nodes.add(array.element(i));
+        }
+        return nodes;
+    }
+
+    private void requireInDocument(Node node) {
+        if (!forest.inDocument(node)) {
+            throw new IllegalStateException("the node of type " + node.type() + " is not in the document");
+        }
+    }
+
+    private void requireAlone(String what) {
+        if (depth > 1) {
+            throw new IllegalStateException(what + " during a transaction");
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.TreeSchema;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One state of a tree: its schema, its nodes and the detached trees. It holds the merge rules: what a {@link Change}
+ * does to any state. Every change is written to a {@link Log}, with which it can be taken back.
+ */
+final class Forest {
+    static final String ROOT_KEY = "rootFieldKey";
+
+    /** The owner of the root field. */
+    final Node top = Node.inner("", null);
+    final Slot root = top.slot(ROOT_KEY);
+    StoredSchema schema = StoredSchema.of(TreeSchema.EMPTY);
+    /** While events are wanted: the places that have been changed, and what they held before. */
+    @Nullable
+    Map<Place, @Nullable Node> journal;
+    private final Map<String, String> strings = new HashMap<>();
+
+    /** Returns one instance for all equal types and field keys, of which there are few. */
+    String intern(String text) {
+        String known = strings.get(text);
+        if (known == null) {
+            strings.put(text, text);
+            return text;
+        }
+        return known;
+    }
+
+    @Nullable
+    NodeSchema schemaOf(String type) {
+        return schema.schema().nodes().get(type);
+    }
+
+    /** Returns the schema of a slot, or null if the object has no such field. */
+    @Nullable
+    FieldSchema fieldOf(Node owner, String key) {
+        if (owner == top) {
+            return schema.schema().root();
+        }
+        NodeSchema type = schemaOf(owner.type());
+        return type instanceof NodeSchema.ObjectNode object ? object.fields().get(key) : null;
+    }
+
+    boolean inDocument(Node node) {
+        return node.climb(null, false) == top;
+    }
+
+    /**
+     * Applies a change.
+     *
+     * @param overtaken whether a concurrent commit was applied before
+     */
+    void apply(Change change, boolean overtaken, Log log) {
+        if (change.schema != null) {
+            log.add(schema, null, null);
+            schema = change.schema;
+            return;
+        }
+        declare(change, log);
+        if (change.violated || (change.exclusive && overtaken)) {
+            return;
+        }
+        for (int i = 0; i < change.required.size(); i++) {
+            if (!inDocument(change.required.get(i))) {
+                return;
+            }
+        }
+        for (int i = 0; i < change.steps.size(); i++) {
+            apply(change.steps.get(i), log);
+        }
+    }
+
+    /** Creates the trees and the empty cells of a change. */
+    void declare(Change change, Log log) {
+        for (int i = 0; i < change.builds.size(); i++) {
+            build(change.builds.get(i), log);
+        }
+        for (int i = 0; i < change.cells.size(); i++) {
+            create(change.cells.get(i), log);
+        }
+    }
+
+    void build(Name name, Log log) {
+        Node node = name.built;
+        if (node != null && !node.exists()) {
+            change(node, node.place, name, log);
+        }
+    }
+
+    /** Creates a cell. It goes before the cells that concurrent commits have put after the same anchor. */
+    void create(Change.NewCell created, Log log) {
+        Cell cell = created.cell();
+        if (cell.block == null) {
+            cell.owner.cells().insert(created.anchor(), cell);
+            set(cell, null, created.name());
+            log.add(created, null, null);
+        }
+    }
+
+    void apply(Step step, Log log) {
+        Node node = step.node;
+        Place target = step.target;
+        if ((node != null && !node.exists()) || (target != null && Node.isGone(target))) {
+            return;
+        }
+        if (target == null) {
+            if (node != null && (step.kind == Step.DETACH || !node.placed())) {
+                detach(node, step.name, log);
+            }
+        } else if (step.kind == Step.NAME_CELL) {
+            if (target.node == null) {
+                change(target, null, step.name, log);
+            }
+        } else if (target.node != node || node == null) {
+            if (target.node != null) {
+                detach(target.node, step.name, log);
+            }
+            if (node == null) {
+                change(target, null, step.name, log);
+            } else {
+                if (node.place != target) {
+                    leave(node, step.name, log);
+                }
+                change(target, node, null, log);
+                change(node, target, null, log);
+            }
+        }
+        if (node != null && step.removedAs != null) {
+            detach(node, step.removedAs, log);
+        }
+    }
+
+    /** Takes back the entries of a log after the first ones. */
+    void revert(Log log, int keep) {
+        @Nullable
+        Object[] entries = log.entries;
+        for (int i = log.size - 3; i >= keep; i -= 3) {
+            Object subject = entries[i];
+            if (subject instanceof Node node) {
+                set(node, (Place) entries[i + 1], (Name) entries[i + 2]);
+            } else if (subject instanceof Place place) {
+                set(place, (Node) entries[i + 1], (Name) entries[i + 2]);
+            } else if (subject instanceof Change.NewCell created) {
+                set(created.cell(), null, null);
+                created.cell().owner.cells().remove(created.cell());
+            } else if (subject instanceof StoredSchema previous) {
+                schema = previous;
+            }
+        }
+        log.size = keep;
+    }
+
+    /** Changes a node for all states. */
+    void set(Node node, @Nullable Place place, @Nullable Name name) {
+        if (node.name != null && node.name.tree == node) {
+            node.name.tree = null;
+        }
+        node.place = place;
+        node.name = name;
+        if (name != null) {
+            name.tree = node;
+        }
+    }
+
+    /** Changes a place for all states. */
+    void set(Place place, @Nullable Node node, @Nullable Name name) {
+        if (place.node != node) {
+            if (journal != null && !journal.containsKey(place)) {
+                journal.put(place, place.node);
+            }
+            place.owner.fill(place, node);
+        }
+        if (place.name != null && place.name.place == place) {
+            place.name.place = null;
+        }
+        place.name = name;
+        if (name != null) {
+            name.place = place;
+        }
+    }
+
+    private void detach(Node node, Name name, Log log) {
+        leave(node, name, log);
+        change(node, node.place, name, log);
+    }
+
+    /* The cell of a detached node has the node's name, and follows it when it changes. */
+    private void leave(Node node, Name name, Log log) {
+        Place from = node.place;
+        if (from != null && (from.node == node || (from.node == null && from instanceof Cell && !Node.isGone(from)))) {
+            change(from, null, name, log);
+        }
+    }
+
+    private void change(Node node, @Nullable Place place, @Nullable Name name, Log log) {
+        log.add(node, node.place, node.name);
+        set(node, place, name);
+    }
+
+    private void change(Place place, @Nullable Node node, @Nullable Name name, Log log) {
+        log.add(place, place.node, place.name);
+        set(place, node, name);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.thalweg.dds.tree.internal;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step that undoes a part of a commit.
+ *
+ * @param node  the node, or null to clear a slot
+ * @param place where it goes, or null to remove it from its array
+ */
+record Inverse(@Nullable Node node, @Nullable Place place) {
+    /**
+     * Returns what undoes a commit as its author first saw it. The first call must come before the commit is applied to
+     * another state.
+     */
+    static List<Inverse> of(Commit commit) {
+        if (commit.inverse != null) {
+            return commit.inverse;
+        }
+        // Going backwards leaves the oldest entry for each subject.
+        Map<Object, Integer> first = new HashMap<>();
+        @Nullable
+        Object[] entries = commit.log.entries;
+        for (int i = commit.log.size - 3; i >= 0; i -= 3) {
+            first.put(entries[i], i);
+        }
+        List<Inverse> inverse = new ArrayList<>();
+        for (Change change : commit.changes) {
+            Set<Node> built = new HashSet<>();
+            change.builds.forEach(name -> built.add(name.built));
+            for (Step step : change.steps) {
+                Integer at = first.get(step.kind == Step.SET ? step.target : step.node);
+                if (at == null) {
+                    continue;
+                }
+                if (step.kind == Step.SET) {
+                    inverse.add(new Inverse((Node) entries[at + 1], step.target));
+                } else if (entries[at + 2] == null && !built.contains(step.node)) {
+                    inverse.add(new Inverse(step.node, (Place) entries[at + 1]));
+                } else if (step.kind == Step.PLACE) {
+                    inverse.add(new Inverse(step.node, null));
+                }
+            }
+        }
+        commit.inverse = inverse;
+        return inverse;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.json.JsonValue;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The author of commits: a session of the ID compressor, which outlasts connections. */
+final class Session {
+    final String uuid;
+    final JsonValue json;
+    /** The revisions that are still known, by number. */
+    final Map<Integer, Revision> revisions = new HashMap<>();
+
+    Session(String uuid) {
+        this.uuid = uuid;
+        json = JsonValue.of(uuid);
+    }
+}

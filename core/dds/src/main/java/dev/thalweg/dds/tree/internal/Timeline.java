@@ -1,0 +1,251 @@
+package dev.thalweg.dds.tree.internal;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commits that concurrent ones can still depend on, and the views of the tree that they give.
+ *
+ * <p>The trunk has the sequenced commits. A client's view is the trunk up to its reference sequence number, followed by
+ * its own later commits. There is only one {@link Forest}. It goes from one view to another by reverting commits and
+ * applying others, which takes time in proportion to the concurrent commits, and none if there are none. It stays in a
+ * view until another one is needed.
+ */
+final class Timeline {
+    final Forest forest;
+    final Revisions revisions;
+    /** This client's unacknowledged commits, oldest first. */
+    final ArrayDeque<Commit> pending = new ArrayDeque<>();
+    /** Whether a pending commit may be {@linkplain Commit#fragile fragile}. */
+    boolean fragilePending;
+    int minimum;
+    /** The sequence number of the last commit that another client made. */
+    int lastRemote;
+    /* The trunk. Indexes count all commits ever added; the list begins at `offset`, and the trunk at `start`. */
+    private List<Commit> trunk = new ArrayList<>();
+    private int offset;
+    private int start;
+    /* The forest has the trunk before `applied`, and then `overlay`: the viewer's commits before `scanned`. */
+    private int applied;
+    private final ArrayDeque<Commit> overlay = new ArrayDeque<>();
+    private @Nullable Session viewer;
+    private int scanned;
+    private int lastSchemaChange = -1;
+
+    Timeline(Forest forest, Revisions revisions) {
+        this.forest = forest;
+        this.revisions = revisions;
+    }
+
+    int start() {
+        return start;
+    }
+
+    int end() {
+        return offset + trunk.size();
+    }
+
+    Commit get(int index) {
+        return trunk.get(index - offset);
+    }
+
+    /** Returns the index after the last commit up to a sequence number. */
+    int after(int sequenceNumber) {
+        int low = start;
+        int high = end();
+        if (low == high || get(high - 1).sequenceNumber <= sequenceNumber) {
+            return high;
+        }
+        while (low < high) {
+            int middle = low + high >>> 1;
+            if (get(middle).sequenceNumber <= sequenceNumber) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Shows the trunk before an index. */
+    void showTrunk(int index) {
+        promote();
+        while (!overlay.isEmpty()) {
+            forest.revert(overlay.removeLast().log, 0);
+        }
+        viewer = null;
+        while (applied > index) {
+            forest.revert(get(--applied).log, 0);
+        }
+        while (applied < index) {
+            apply(get(applied), Commit.TRUNK);
+            applied++;
+        }
+    }
+
+    /** Shows the view of a session; that of this client includes the pending commits. */
+    void show(Session session, int reference) {
+        boolean local = session == revisions.local();
+        int base = after(reference);
+        promote();
+        boolean same = session == viewer && applied >= base && onlyBy(session, base, applied);
+        if (!same) {
+            if (onlyBy(session, base, end())) {
+                base = end();
+            }
+            showTrunk(base);
+            viewer = session;
+            scanned = base;
+        }
+        for (scanned = Math.max(scanned, applied); scanned < end(); scanned++) {
+            Commit commit = get(scanned);
+            if (local ? commit.local : commit.revision.session == session) {
+                push(commit, reference);
+            }
+        }
+        if (local && !same) {
+            for (Commit commit : pending) {
+                push(commit, reference);
+            }
+        }
+    }
+
+    /** Applies a commit on top of the current view. */
+    void push(Commit commit, int reference) {
+        apply(commit, reference);
+        overlay.addLast(commit);
+    }
+
+    /** Gives a commit whose changes are about to be applied one by one the next position. */
+    void begin(Commit commit) {
+        commit.revision.order = applied + overlay.size() + 1;
+    }
+
+    /** Adds a commit whose changes have been applied to the current view. */
+    void pushed(Commit commit) {
+        commit.applied = commit.changes;
+        overlay.addLast(commit);
+    }
+
+    /** Removes the newest pending commit. */
+    void rollback() {
+        Commit commit = pending.removeLast();
+        if (overlay.peekLast() == commit) {
+            forest.revert(overlay.removeLast().log, 0);
+        }
+    }
+
+    /** Returns the newest commit in the current view that is not in its part of the trunk. */
+    @Nullable
+    Commit newest() {
+        Commit commit = overlay.peekLast();
+        return commit != null || applied == start || get(applied - 1).revision.session != viewer ? commit
+                : get(applied - 1);
+    }
+
+    /** Adds the oldest pending commit to the trunk. */
+    void acknowledge(int sequenceNumber) {
+        add(pending.removeFirst(), sequenceNumber);
+        if (viewer == revisions.local()) {
+            scanned = end();
+        }
+    }
+
+    /** Adds another client's commit, which is on top of its view, to the trunk. */
+    void receive(Commit commit, int sequenceNumber) {
+        findConflicts(commit, end());
+        add(commit, sequenceNumber);
+        scanned = end();
+        lastRemote = sequenceNumber;
+        if (lastSchemaChange == sequenceNumber || fragilePending) {
+            fragilePending = false;
+            for (Commit own : pending) {
+                own.overtakenBy(commit);
+                fragilePending |= own.fragile() && own.droppedAt == Commit.NEVER && own.overtakenAt == Commit.NEVER;
+            }
+        }
+    }
+
+    /** Tells a commit about the concurrent ones before an index, if they can matter. */
+    void findConflicts(Commit commit, int end) {
+        int from = after(commit.reference);
+        if ((lastSchemaChange > commit.reference || commit.fragile()) && !onlyBy(commit.revision.session, from, end)) {
+            for (int i = from; i < end; i++) {
+                if (get(i).revision.session != commit.revision.session) {
+                    commit.overtakenBy(get(i));
+                }
+            }
+        }
+    }
+
+    /** Adds a commit to the trunk without applying it. */
+    void add(Commit commit, int sequenceNumber) {
+        commit.sequenceNumber = sequenceNumber;
+        commit.revision.sequenced = true;
+        commit.operation = null;
+        Commit last = end() > start ? get(end() - 1) : null;
+        commit.runStart = last != null && last.revision.session == commit.revision.session ? last.runStart : end();
+        trunk.add(commit);
+        if (Commit.changesSchema(commit.changesAt(Commit.TRUNK))) {
+            lastSchemaChange = sequenceNumber;
+        }
+    }
+
+    /** Forgets the applied commits that every client has seen. */
+    void trim() {
+        promote();
+        while (start < applied && get(start).sequenceNumber <= minimum) {
+            Commit commit = get(start++);
+            // Later commits and undo stacks may still refer to it.
+            commit.previous = null;
+            commit.previousSchema = null;
+        }
+        if (start - offset > 8 + trunk.size() / 2 || (start > offset && start == end())) {
+            List<Commit> rest = new ArrayList<>();
+            for (int i = start; i < end(); i++) {
+                rest.add(get(i));
+            }
+            trunk = rest;
+            offset = start;
+        }
+    }
+
+    /** Forgets the whole trunk, so that sequence numbers can begin again. */
+    void restart() {
+        showTrunk(end());
+        minimum = Commit.TRUNK;
+        trim();
+        minimum = 0;
+        lastRemote = 0;
+        lastSchemaChange = -1;
+    }
+
+    /* Commits of the overlay that directly follow the applied part of the trunk become a part of it. */
+    private void promote() {
+        while (applied < end() && overlay.peekFirst() == get(applied)) {
+            Commit commit = get(applied);
+            List<Change> effect = commit.changesAt(Commit.TRUNK);
+            if (!commit.applied.equals(effect)) {
+                return;
+            }
+            overlay.removeFirst();
+            applied++;
+        }
+    }
+
+    private boolean onlyBy(Session session, int from, int end) {
+        return from >= end || (get(end - 1).revision.session == session && get(end - 1).runStart <= from);
+    }
+
+    private void apply(Commit commit, int reference) {
+        begin(commit);
+        List<Change> changes = commit.changesAt(reference);
+        commit.applied = changes;
+        boolean overtaken = commit.overtakenAt <= reference;
+        for (int i = 0; i < changes.size(); i++) {
+            forest.apply(changes.get(i), overtaken, commit.log);
+        }
+    }
+}

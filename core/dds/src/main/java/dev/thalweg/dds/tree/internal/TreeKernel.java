@@ -1,0 +1,486 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.Kernel;
+import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.tree.TreeEvent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of a tree.
+ *
+ * <p>Fluid rebases changes over each other. This class gets the same results without that: {@link Timeline} shows the
+ * view in which an operation was written, {@link ChangeReader} turns it into a {@link Change} without positions, and
+ * {@link Forest} applies that to whatever state there is. An own edit is encoded and then read like anybody's, so this
+ * client shows what the others will see.
+ */
+public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
+    /** What the kernel needs of its channel. */
+    public interface Host {
+        /** Returns whether other clients can see the channel. */
+        boolean attached();
+
+        /** Returns the reference sequence number of a new operation. */
+        int reference();
+
+        /** Submits an operation. */
+        void submit(ChannelOperation operation);
+
+        /** Called before something other than an edit changes what this client shows. */
+        void changing();
+
+        /** Called after a message or a resubmission has. */
+        void received();
+
+        /** Called after a rollback has. */
+        void rolledBack();
+    }
+
+    /**
+     * The changes since {@link #watch}.
+     *
+     * @param schema whether the schema has changed
+     * @param root   whether the root is another one
+     * @param nodes  the nodes that have other children, with the changed keys
+     */
+    public record Changes(boolean schema, boolean root, Map<Node, List<String>> nodes) {}
+
+    private static final JsonValue VERSION = JsonValue.of(3);
+    private static final String NO_IDS = "a tree needs the ID compressor, which ChannelTypes.withoutIdCompressor omits";
+
+    private final Forest forest = new Forest();
+    private final Revisions revisions;
+    private final Timeline timeline;
+    private final Retention retention;
+    private final Contents contents;
+    private @Nullable Host host;
+    private @Nullable Editor editor;
+    private @Nullable StoredSchema watchedSchema;
+    /* The applied commit that the channel has not accepted yet. */
+    private @Nullable Commit submitting;
+    /* Whether the forest shows this client's view of the whole trunk. */
+    private boolean settled;
+
+    /**
+     * Creates an empty tree.
+     *
+     * @throws IllegalArgumentException if the program has no ID compressor
+     */
+    public TreeKernel(DocumentIds ids) {
+        FinalSpace space = ids.space();
+        if (space == null) {
+            throw new IllegalArgumentException(NO_IDS);
+        }
+        revisions = new Revisions(ids, space);
+        timeline = new Timeline(forest, revisions);
+        retention = new Retention(timeline);
+        contents = new Contents(forest, revisions);
+    }
+
+    /**
+     * Loads a tree.
+     *
+     * @throws ProtocolException if the summary is invalid or of an unknown version
+     */
+    public static TreeKernel load(SummaryNode.Tree summary, DocumentIds ids) throws ProtocolException {
+        if (ids.space() == null) {
+            throw new ProtocolException(NO_IDS);
+        }
+        TreeKernel kernel = new TreeKernel(ids);
+        new TreeSummary(kernel.timeline).read(summary);
+        return kernel;
+    }
+
+    /** Sets the channel. */
+    public void connect(Host channel) {
+        host = channel;
+    }
+
+    /** Makes the nodes show this client's view. Must be called before they are read. */
+    public void settle() {
+        if (!settled && editor == null) {
+            // While a grouped batch is processed, the view ends before it, as new operations will claim.
+            int reference = host().attached() ? host().reference() : Commit.TRUNK - 1;
+            timeline.show(revisions.local(), reference);
+            settled = timeline.after(reference) == timeline.end();
+        }
+    }
+
+    /** Returns the stored schema. */
+    public TreeSchema schema() {
+        settle();
+        return forest.schema.schema();
+    }
+
+    /** Returns the root, or null. */
+    public @Nullable Node root() {
+        settle();
+        return forest.root.node;
+    }
+
+    /** Returns whether a node is a part of the tree. */
+    public TreeNode.Status status(Node node) {
+        settle();
+        Node top = node.climb(null, false);
+        return top == forest.top ? TreeNode.Status.IN_DOCUMENT
+                : top == null || top.name != null ? TreeNode.Status.REMOVED : TreeNode.Status.DELETED;
+    }
+
+    /** Returns a new UUID. */
+    public String newIdentifier() {
+        return contents.newIdentifier();
+    }
+
+    /** Keeps what is needed to undo a commit. */
+    public void retain(Commit commit) {
+        Inverse.of(commit);
+        retention.retained.add(commit);
+    }
+
+    /** Takes back {@link #retain}. */
+    public void release(Commit commit) {
+        retention.retained.remove(commit);
+    }
+
+    /** Starts to record changes, unless that has been done. */
+    public void watch() {
+        if (forest.journal == null) {
+            settle();
+            forest.journal = new LinkedHashMap<>();
+            watchedSchema = forest.schema;
+        }
+    }
+
+    /** Stops recording changes and returns them, or null if none were being recorded. */
+    public @Nullable Changes changes() {
+        Map<Place, @Nullable Node> journal = forest.journal;
+        if (journal == null) {
+            return null;
+        }
+        settle();
+        forest.journal = null;
+        Map<Node, List<String>> nodes = new LinkedHashMap<>();
+        for (Map.Entry<Place, @Nullable Node> entry : journal.entrySet()) {
+            Place place = entry.getKey();
+            if (place.node != entry.getValue()) {
+                List<String> keys = nodes.computeIfAbsent(place.owner, owner -> new ArrayList<>(1));
+                if (place instanceof Slot slot) {
+                    keys.add(slot.key);
+                }
+            }
+        }
+        return new Changes(!forest.schema.equals(watchedSchema), nodes.remove(forest.top) != null, nodes);
+    }
+
+    /** Returns whether a transaction is running. */
+    public boolean editing() {
+        return editor != null;
+    }
+
+    /** Makes edits. Returns the submitted commit, or null if they change nothing or are a part of a transaction. */
+    public @Nullable Commit edit(Listener<Editor> edits) {
+        if (editor != null) {
+            editor.run(edits);
+            return null;
+        }
+        settle();
+        tidy();
+        Commit commit = new Commit(revisions.generate(), host().reference());
+        Editor running = new Editor(forest, contents, commit.revision);
+        editor = running;
+        try {
+            running.run(edits);
+        } finally {
+            editor = null;
+        }
+        commit.changes = running.finish();
+        if (commit.changes.isEmpty()) {
+            return null;
+        }
+        TreeOperation operation = encode(commit, ChangeWriter.Purpose.EDIT);
+        commit.firstOrder = commit.revision.order;
+        addPending(commit);
+        submitting = commit;
+        try {
+            host().submit(operation);
+        } finally {
+            if (submitting == commit) {
+                submitting = null;
+                timeline.rollback();
+            }
+        }
+        return commit;
+    }
+
+    @Override
+    public ChannelOperation read(JsonValue contents) throws ProtocolException {
+        JsonObject json = JsonCasts.object(contents, "the operation of a tree");
+        TreeSummary.requireVersion(json, "the operation of a tree");
+        return new TreeOperation(json, null);
+    }
+
+    @Override
+    public ChannelOperation restore(JsonValue contents, int reference) throws ProtocolException {
+        JsonObject json = ((TreeOperation) read(contents)).json();
+        host().changing();
+        settle();
+        Commit commit = decode(json, reference);
+        TreeOperation operation = new TreeOperation(json, commit);
+        commit.operation = operation;
+        addPending(commit);
+        host().received();
+        return operation;
+    }
+
+    @Override
+    public List<TreeEvent> detached(ChannelOperation operation) {
+        submitting = null;
+        timeline.acknowledge(0);
+        timeline.trim();
+        return List.of();
+    }
+
+    /** Allocates the ids of an operation. It has already been applied. */
+    @Override
+    public List<TreeEvent> local(ChannelOperation operation) {
+        submitting = null;
+        revisions.ids.allocate();
+        return List.of();
+    }
+
+    @Override
+    public List<TreeEvent> sequenced(ChannelOperation operation, OperationContext context, boolean own) {
+        if (own) {
+            Commit first = timeline.pending.peekFirst();
+            PendingOperations.requireDue(first == null ? null : first.operation, operation);
+            timeline.acknowledge(context.sequenceNumber());
+        } else {
+            host().changing();
+            receive(((TreeOperation) operation).json(), context);
+        }
+        timeline.minimum = Math.max(timeline.minimum, context.minimumSequenceNumber());
+        timeline.trim();
+        if (!own || retention.due()) {
+            host().received();
+        }
+        return List.of();
+    }
+
+    @Override
+    public List<TreeEvent> rollback(ChannelOperation operation) {
+        Commit last = timeline.pending.peekLast();
+        PendingOperations.requireDue(last == null ? null : last.operation, operation);
+        host().changing();
+        timeline.pending.getLast().rolledBack = true;
+        timeline.rollback();
+        host().rolledBack();
+        return List.of();
+    }
+
+    @Override
+    public ChannelOperation resubmit(ChannelOperation operation) {
+        Commit commit = Objects.requireNonNull(((TreeOperation) operation).commit());
+        if (commit == timeline.pending.peekFirst()) {
+            rewritePending();
+        }
+        revisions.ids.allocate();
+        return Objects.requireNonNull(commit.operation);
+    }
+
+    @Override
+    public SummaryNode.Tree summarize() {
+        if (editor != null) {
+            throw new IllegalStateException("a tree cannot be summarized during a transaction");
+        }
+        settled = false;
+        return new TreeSummary(timeline).write(retention);
+    }
+
+    @Override
+    public void restart() {
+        settled = false;
+        timeline.restart();
+    }
+
+    @Override
+    public JsonValue snapshot() {
+        Node root = root();
+        return root == null ? JsonNull.NULL : Contents.toJson(root);
+    }
+
+    @Override
+    public void check() {
+        Node root = root();
+        if (root != null) {
+            check(root);
+        }
+    }
+
+    /** Frees what is no longer needed, from time to time. Must not be called while a message is processed. */
+    public void tidy() {
+        if (retention.due() && editor == null) {
+            settle();
+            if (settled) {
+                timeline.trim();
+                retention.sweep();
+            }
+        }
+    }
+
+    private static void check(Node node) {
+        List<Node> children = node.children();
+        if (node.name != null || !node.placed() || children.size() != node.size()) {
+            throw new IllegalStateException("a node of type " + node.type() + " is inconsistent");
+        }
+        for (int i = 0; i < children.size(); i++) {
+            Node child = children.get(i);
+            if (child.parent() != node || (node.isArray() && (child.index() != i || node.element(i) != child))) {
+                throw new IllegalStateException("child " + i + " of " + node.type() + " is not in its place");
+            }
+            check(child);
+        }
+    }
+
+    private void receive(JsonObject json, OperationContext context) {
+        settled = false;
+        try {
+            Session author = revisions.session(json.string("originatorId"));
+            if (author == revisions.local()) {
+                throw new ProtocolException("another client uses the session " + author.uuid);
+            }
+            timeline.show(author, context.referenceSequenceNumber());
+            timeline.receive(decode(json, context.referenceSequenceNumber()), context.sequenceNumber());
+        } catch (ProtocolException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /* Reads an operation in the current view, and applies it. */
+    private Commit decode(JsonObject json, int reference) throws ProtocolException {
+        Session author = revisions.session(json.string("originatorId"));
+        Commit commit = new Commit(revisions.read(json.require("revision"), author), reference);
+        if (commit.revision.sequenced || commit.revision.session != author) {
+            throw new ProtocolException("the revision " + json.require("revision").toJson() + " is not a new one");
+        }
+        commit.metadata = json.get("customMetadata");
+        commit.follow(timeline.newest());
+        timeline.begin(commit);
+        boolean done = false;
+        try {
+            commit.changes = ChangeReader.apply(json.array("changeset"), forest, new Wire(revisions, commit));
+            done = true;
+        } finally {
+            if (!done) {
+                forest.revert(commit.log, 0);
+            }
+        }
+        timeline.pushed(commit);
+        return commit;
+    }
+
+    /* Writes a commit in the current view, reads it back, and applies what was read. */
+    private TreeOperation encode(Commit commit, ChangeWriter.Purpose purpose) {
+        commit.follow(timeline.newest());
+        timeline.begin(commit);
+        commit.mentions = List.of();
+        Wire wire = new Wire(revisions, commit);
+        List<JsonValue> changeset = new ArrayList<>(1);
+        List<Change> changes = new ArrayList<>(1);
+        boolean done = false;
+        try {
+            for (Change change : commit.changes) {
+                JsonObject json = ChangeWriter.write(change, false, timeline, commit.revision, purpose);
+                changeset.add(json);
+                changes.add(ChangeReader.apply(json, forest, wire));
+                if (purpose == ChangeWriter.Purpose.EDIT) {
+                    verify(change);
+                }
+            }
+            done = true;
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("the operation for an edit cannot be read back: " + e.getMessage(), e);
+        } finally {
+            if (!done) {
+                forest.revert(commit.log, 0);
+            }
+        }
+        commit.changes = changes;
+        timeline.pushed(commit);
+        Session author = commit.revision.session;
+        commit.operation = new TreeOperation(JsonObject.builder()
+                .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
+                .put("changeset", new JsonArray(changeset)).put("version", VERSION).build(), commit);
+        return commit.operation;
+    }
+
+    /* Checks that what was read back has done what was meant, wherever it can be seen. */
+    private void verify(Change meant) {
+        for (int i = 0; i < meant.steps.size(); i++) {
+            Step step = meant.steps.get(i);
+            Node node = step.node;
+            Place place = step.target == null && node != null ? node.place : step.target;
+            if (place != null && place.node != (step.target == null ? null : node) && !Node.isGone(place)
+                    && forest.inDocument(place.owner) && (node == null || node.climb(null, true) == forest.top)) {
+                throw new IllegalStateException("the operation for an edit of " + place.owner.type()
+                        + " has another effect than the edit");
+            }
+        }
+    }
+
+    private void addPending(Commit commit) {
+        commit.local = true;
+        timeline.pending.addLast(commit);
+        timeline.fragilePending |= commit.fragile();
+    }
+
+    private void rewritePending() {
+        int reference = host().reference();
+        List<Commit> commits = new ArrayList<>(timeline.pending);
+        boolean current = true;
+        for (Commit commit : commits) {
+            current &= commit.reference >= timeline.lastRemote && commit.revision.session == revisions.local();
+        }
+        if (current) {
+            commits.forEach(commit -> commit.reference = reference);
+            return;
+        }
+        host().changing();
+        settled = false;
+        timeline.showTrunk(timeline.end());
+        timeline.pending.clear();
+        timeline.show(revisions.local(), reference);
+        for (Commit commit : commits) {
+            if (commit.revision.session != revisions.local()) {
+                revisions.adopt(commit.revision);
+            }
+            // A dropped commit stays dropped, but the container expects an operation for it.
+            commit.changes = commit.changesAt(reference);
+            commit.reference = reference;
+            encode(commit, ChangeWriter.Purpose.RESUBMISSION);
+            addPending(commit);
+        }
+        host().received();
+    }
+
+    private Host host() {
+        return Objects.requireNonNull(host);
+    }
+}

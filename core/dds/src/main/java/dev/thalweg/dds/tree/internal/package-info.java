@@ -1,0 +1,7 @@
+/**
+ * The formats and merge rules of SharedTree. Not API. Start with {@link dev.thalweg.dds.tree.internal.TreeKernel}.
+ */
+@NullMarked
+package dev.thalweg.dds.tree.internal;
+
+import org.jspecify.annotations.NullMarked;
