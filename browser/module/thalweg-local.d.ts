@@ -15,6 +15,7 @@
  */
 import type { CollaborativeText } from "./thalweg-text.js";
 
+export * from "./thalweg-signed.js";
 export * from "./thalweg-text.js";
 
 /**
@@ -374,7 +375,7 @@ export interface ChangedEvent<Change> {
 }
 
 /**
- * Change events and undo of {@link Tables} and a {@link List}.
+ * Change events and undo of {@link Tables}, a {@link List} or a signed text.
  *
  * Edits without an `await` in between are one undo step. Edits of other replicas and of earlier openings are never undone.
  * Edits throw an error with the code `state` if the token allows reading only, and with the code `argument` if a row or
@@ -423,6 +424,8 @@ export class Table<R = Row> {
     ids(): string[];
     /** Returns all rows, sorted by id. */
     entries(): [id: string, row: R][];
+    /** Returns who wrote a cell, which must exist: the verified public key in signed tables, and else the name of a replica. */
+    writtenBy(id: string, column: keyof R & string): string;
     /** Inserts a row, or {@link update}s it if it exists. */
     upsert(id: string, row: R): void;
     /** Sets those of the given columns that differ, and keeps the others. The row must exist. To clear a cell, set it to null. */

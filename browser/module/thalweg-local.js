@@ -212,7 +212,7 @@ async function clearFolder(store, options) {
 /** Settles when the stores that are being cleared are. */
 let clearing;
 
-export { CollaborativeText, Editable, List, Table, Tables, TextUndo } from "./local.js";
+export { CollaborativeText, Editable, List, SignedReplica, SignedText, SigningKey, Table, Tables, TextUndo } from "./local.js";
 export { InsecureTokenProvider, Session, TextDocument };
 const opener = (kind) => async (name, options) => {
     await clearing;
@@ -221,6 +221,8 @@ const opener = (kind) => async (name, options) => {
 export const openText = opener("text");
 export const openTables = opener("tables");
 export const openList = opener("list");
+export const openSignedText = opener("signed-text");
+export const openSignedTables = opener("signed-tables");
 export const clearStore = (store, options) => {
     const cleared = Promise.resolve(clearing).then(() => typeof indexedDB === "undefined" && typeof store === "string"
         ? clearFolder(store, options)

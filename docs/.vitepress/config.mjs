@@ -41,6 +41,7 @@ const sidebar = [
     page("Texts", "data/text"),
     page("Tables", "data/table"),
     page("Lists", "data/list"),
+    page("Signed documents", "data/signed"),
   ], false),
   section("Backends", [
     page("Tokens", "tokens"),

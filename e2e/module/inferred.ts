@@ -2,7 +2,7 @@
 import {
     Codec, InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient, type Container,
 } from "../../web/target/module/thalweg.js";
-import { openList, openTables, openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
+import { openList, openSignedTables, openTables, openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
 import * as full from "../../web/target/module/thalweg-full.js";
 
 const tokenProvider = new InsecureTokenProvider("12345", "Ada");
@@ -56,6 +56,10 @@ export async function rows(): Promise<number | undefined> {
     list.on("changed", ({ changes: [change] }) => change?.type === "set" && change.value.points);
     // @ts-expect-error
     list.insert(0, "Ada");
+    const signed = await openSignedTables<{ scores: Score }>("game", { tokenProvider });
+    signed.replica.on("equivocation", ({ author }) => author === signed.tables.table("scores").writtenBy("ada", "points"));
+    // @ts-expect-error
+    signed.replica.contents.table("scores").writtenBy("ada", "point");
     return scores.get("ada")?.points;
 }
 

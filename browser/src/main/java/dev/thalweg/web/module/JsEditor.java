@@ -11,8 +11,8 @@ import org.teavm.jso.JSObject;
 import org.teavm.jso.JSProperty;
 
 /**
- * The JavaScript class {@code Editable}: change events and undo of tables and lists. The edits that are made without
- * waiting in between are one undo step.
+ * The JavaScript class {@code Editable}: change events and undo of tables, lists and signed texts. The edits that are
+ * made without waiting in between are one undo step.
  */
 @JSClass(name = "Editable")
 abstract class JsEditor<C> {

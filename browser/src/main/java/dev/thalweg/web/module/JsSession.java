@@ -48,6 +48,8 @@ public final class JsSession {
     private final String name;
     private final Link session;
     private final @Nullable TextStore<?> store;
+    /** Whether the document can be edited before it was fetched. */
+    boolean opensOffline;
     private boolean sending;
     private boolean released;
     /* Failures of the store that wait until the application has the session and can listen. */
@@ -66,6 +68,7 @@ public final class JsSession {
     <C> JsSession(Replica<C> replica, @Nullable TextStore<C> store, EphemeralStore presence, Link.Transport transport,
             String name, Function<C, @Nullable JsonValue> toJson, Consumer<C> merged) {
         this.store = store;
+        opensOffline = store != null;
         this.presence = presence;
         this.name = name;
         document = new OpenDocument<>(replica, store == null ? null : store.text, presence, transport,
@@ -111,7 +114,7 @@ public final class JsSession {
         @Override
         public void failed(Failure failure) {
             report(failure);
-            if (store != null && ++failures > 1) {
+            if (opensOffline && ++failures > 1) {
                 // The first attempt also fails if the token must be renewed, or is invalid.
                 opened(null);
             }
@@ -175,7 +178,7 @@ public final class JsSession {
 
     /** Returns whether the document can be used before it was fetched. */
     boolean isAvailable() {
-        return document.isAvailable();
+        return opensOffline && document.isAvailable();
     }
 
     private void report(Failure failure) {

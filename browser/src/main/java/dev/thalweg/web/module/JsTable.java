@@ -35,6 +35,12 @@ final class JsTable {
     }
 
     @JSExport
+    public JSObject writtenBy(JSObject id, JSObject column) {
+        return Js.out(JsSignedReplica.author(
+                tables.document().writtenBy(name, Js.text(id, "id"), Js.text(column, "column"))));
+    }
+
+    @JSExport
     public void upsert(JSObject id, JSObject row) {
         tables.upsert(name, Js.text(id, "id"), columns(row, "row"));
     }

@@ -7,7 +7,8 @@ import org.teavm.jso.JSExportClasses;
  * they are documented in {@code thalweg-local.d.ts}.
  */
 @JSExportClasses({JsDocumentFunctions.class, JsText.class, JsSession.class, JsInsecureTokens.class,
-    JsCollaborativeText.class, JsTextUndo.class, JsEditor.class, JsTables.class, JsTable.class, JsList.class})
+    JsCollaborativeText.class, JsTextUndo.class, JsEditor.class, JsTables.class, JsTable.class, JsList.class,
+    JsSigningKey.class, JsSignedReplica.class, JsSignedText.class, JsTesting.class})
 public final class LocalModule {
     private LocalModule() {}
 }

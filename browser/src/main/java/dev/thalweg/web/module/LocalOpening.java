@@ -12,10 +12,13 @@ import dev.thalweg.sync.internal.Link;
 import dev.thalweg.sync.internal.ListEditor;
 import dev.thalweg.sync.internal.ListReplica;
 import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.SigningSuite;
 import dev.thalweg.sync.internal.TableEditor;
 import dev.thalweg.sync.internal.TableReplica;
 import dev.thalweg.sync.internal.TextReplica;
+import dev.thalweg.sync.internal.VerifiedReplica;
 import dev.thalweg.web.platform.BrowserIds;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,7 @@ final class LocalOpening {
     private final DocumentUrl url;
     private final Link.Transport transport;
     private final JSObject options;
+    private final @Nullable String storeName;
     private final JSObject openFile;
     private final Outcome<Opened> outcome;
 
@@ -40,12 +44,13 @@ final class LocalOpening {
      * Creates an opening.
      *
      * @param url      names the document in its store, and the service that it belongs to
-     * @param options  with the optional {@code store}, {@code adopt} and {@code signal}
+     * @param options  with the optional {@code store}, {@code adopt}, {@code key} and {@code signal}
      * @param openFile see {@link TextStore#read}
      */
     LocalOpening(DocumentUrl url, Link.Transport transport, JSObject options, JSObject openFile,
             Outcome<Opened> outcome) {
         JournalLimits.name(url.documentId());
+        storeName = Js.optionalText(Js.member(options, "store"), "store");
         this.url = url;
         this.transport = transport;
         this.options = options;
@@ -61,7 +66,7 @@ final class LocalOpening {
                 openFile, outcome);
     }
 
-    /** Opens the document as {@code text}, {@code tables} or {@code list}. */
+    /** Opens the document as {@code text}, {@code tables}, {@code list}, {@code signed-text} or {@code signed-tables}. */
     void open(String kind) {
         String agent = Replica.newName(new BrowserIds());
         switch (kind) {
@@ -78,7 +83,33 @@ final class LocalOpening {
                 ListReplica replica = new ListReplica(agent);
                 open(kind, replica, new JsList(new ListEditor(replica.document())));
             }
-            default -> throw new IllegalArgumentException("the kind must be text, tables or list, was " + kind);
+            case "signed-text" -> openSigned("text", JsSignedReplica::ofText);
+            case "signed-tables" -> openSigned("tables", JsSignedReplica::ofTables);
+            default -> throw new IllegalArgumentException("unknown kind of document: " + kind);
+        }
+    }
+
+    /*
+     * A key that the application provides may have signed entries that the store lacks. An edit before they are fetched
+     * would be an equivocation.
+     */
+    private void openSigned(String member, BiFunction<String, SigningSuite, JsSignedReplica> kind) {
+        boolean newKey = Js.missing(Js.member(options, "key"));
+        Consumer<SigningSuite> open = key -> {
+            JsSignedReplica signed = kind.apply(url.documentId(), key);
+            open(signed.replica, items -> null, items -> {}, session -> {
+                session.opensOffline &= newKey;
+                signed.connect(session);
+                JSObject members = members(member, signed.contents);
+                Js.define(members, "replica", signed);
+                return members;
+            });
+        };
+        VerifiedReplica.requireName(url.documentId());
+        if (newKey) {
+            JsSigningKey.generate(Outcome.then(outcome, open));
+        } else {
+            open.accept(JsSigningKey.in(options));
         }
     }
 
@@ -105,11 +136,10 @@ final class LocalOpening {
             Js.define(opened.members, "session", session);
             start(opened);
         };
-        String store = Js.optionalText(Js.member(options, "store"), "store");
-        if (store == null) {
+        if (storeName == null) {
             start.accept(null);
         } else {
-            TextStore.read(openFile, store, url, TextStore.isSet(options, "adopt"), replica,
+            TextStore.read(openFile, storeName, url, TextStore.isSet(options, "adopt"), replica,
                     Outcome.<TextStore<C>>then(outcome, start));
         }
     }

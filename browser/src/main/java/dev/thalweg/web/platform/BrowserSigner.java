@@ -8,9 +8,10 @@ import dev.thalweg.platform.Outcome;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
+import org.teavm.jso.core.JSUndefined;
 
 /**
- * Signs with an Ed25519 key of WebCrypto. The private key is not extractable. WebCrypto is available in secure contexts
+ * Signs with an Ed25519 key of WebCrypto. A generated private key is not extractable. WebCrypto is available in secure contexts
  * only: over HTTPS or from the same machine.
  */
 public final class BrowserSigner implements Signer {
@@ -29,7 +30,30 @@ public final class BrowserSigner implements Signer {
 
     /** Generates a key pair. */
     public static void generate(Outcome<BrowserSigner> outcome) {
-        generate((pair, key) -> outcome.succeeded(new BrowserSigner(pair, bytes(key))),
+        load(JSUndefined.instance(), outcome);
+    }
+
+    /**
+     * Uses an existing key pair.
+     *
+     * @param pair a {@code CryptoKeyPair}
+     * @throws IllegalArgumentException if it is not a pair of Ed25519 keys that can sign
+     */
+    public static void of(JSObject pair, Outcome<BrowserSigner> outcome) {
+        if (!isPair(pair)) {
+            throw new IllegalArgumentException("the key pair must be a CryptoKeyPair of Ed25519 with the usage sign");
+        }
+        load(pair, outcome);
+    }
+
+    @JSBody(params = "pair", script = """
+            return !!pair && [pair.privateKey, pair.publicKey].every(function(key) {
+              return !!key && !!key.algorithm && key.algorithm.name === 'Ed25519';
+            }) && pair.privateKey.usages.includes('sign');""")
+    private static native boolean isPair(JSObject pair);
+
+    private static void load(JSObject existing, Outcome<BrowserSigner> outcome) {
+        load(existing, (pair, key) -> outcome.succeeded(new BrowserSigner(pair, bytes(key))),
                 error -> outcome.failed(Failure.permanent(0, "cannot make a key: " + error)));
     }
 
@@ -73,12 +97,13 @@ public final class BrowserSigner implements Signer {
     }
 
     /* The callbacks run outside of the promise, which would report an exception of theirs as a failure. */
-    @JSBody(params = {"made", "failed"}, script = """
+    @JSBody(params = {"existing", "made", "failed"}, script = """
             if (typeof crypto === 'undefined' || !crypto.subtle) {
               setTimeout(function() { failed('there is no WebCrypto here'); }, 0);
               return;
             }
-            crypto.subtle.generateKey({ name: 'Ed25519' }, false, ['sign', 'verify']).then(function(pair) {
+            Promise.resolve(existing || crypto.subtle.generateKey({ name: 'Ed25519' }, false, ['sign', 'verify']))
+            .then(function(pair) {
               return crypto.subtle.exportKey('raw', pair.publicKey).then(function(raw) {
                 var hex = '';
                 new Uint8Array(raw).forEach(function(b) { hex += (b + 256).toString(16).slice(1); });
@@ -88,7 +113,7 @@ public final class BrowserSigner implements Signer {
               setTimeout(function() { failed(String(e && e.message || e)); }, 0);
             });
             """)
-    private static native void generate(Made made, Failed failed);
+    private static native void load(JSObject existing, Made made, Failed failed);
 
     @JSBody(params = {"pair", "message", "signed", "failed"}, script = """
             var bytes = new Uint8Array(message.length / 2);
@@ -96,7 +121,7 @@ public final class BrowserSigner implements Signer {
             crypto.subtle.sign({ name: 'Ed25519' }, pair.privateKey, bytes).then(function(raw) {
               var hex = '';
               new Uint8Array(raw).forEach(function(b) { hex += (b + 256).toString(16).slice(1); });
-              setTimeout(function() { signed(hex); }, 0);
+              queueMicrotask(function() { signed(hex); });
             }).catch(function(e) {
               setTimeout(function() { failed(String(e && e.message || e)); }, 0);
             });
@@ -120,7 +145,7 @@ public final class BrowserSigner implements Signer {
               if (e && e.name === 'DataError') return false;
               throw e;
             }).then(function(valid) {
-              setTimeout(function() { verified(valid); }, 0);
+              queueMicrotask(function() { verified(valid); });
             }).catch(function(e) {
               setTimeout(function() { failed(String(e && e.message || e)); }, 0);
             });

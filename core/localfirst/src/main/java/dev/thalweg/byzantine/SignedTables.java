@@ -1,6 +1,7 @@
 package dev.thalweg.byzantine;
 
 import dev.thalweg.eventgraph.EventId;
+import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TableDocument;
 import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.eventgraph.TableRun;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Tables whose events are signed. The content of an entry is the {@code ops} of {@link TableJson#runs}. */
 public final class SignedTables implements SignedDocument {
@@ -20,6 +22,7 @@ public final class SignedTables implements SignedDocument {
     private static final int PORTION = 1 << 18;
 
     private final TableDocument tables;
+    private Consumer<? super List<RowChange>> listener = change -> {};
 
     /**
      * Creates empty tables.
@@ -36,6 +39,14 @@ public final class SignedTables implements SignedDocument {
      */
     public TableDocument tables() {
         return tables;
+    }
+
+    /**
+     * Sets the listener for the changes of merged entries. It is called while the replica is working, and must only record
+     * them. A document that replaces this one after an equivocation has no listener.
+     */
+    public void onMerge(Consumer<? super List<RowChange>> listener) {
+        this.listener = listener;
     }
 
     @Override
@@ -89,6 +100,7 @@ public final class SignedTables implements SignedDocument {
                 .put("counter_start", stretch.first().sequence()).put("deps", JsonArray.of()).put("ops", operations)
                 .build();
         TableRun read = TableJson.readRuns(JsonArray.of(run)).get(0);
-        tables.merge(List.of(new TableRun(stretch.first(), stretch.parents(), 1, read.operations())));
+        listener.accept(tables.merge(List.of(new TableRun(stretch.first(), stretch.parents(), 1, read.operations())))
+                .changes());
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.byzantine;
 
 import dev.thalweg.eventgraph.EventGraph;
 import dev.thalweg.eventgraph.EventId;
+import dev.thalweg.eventgraph.TextChange;
 import dev.thalweg.eventgraph.TextCursor;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextMark;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * A text whose events are signed. The content of an entry is a list of {@code [position, "inserted"]},
@@ -28,6 +30,7 @@ public final class SignedText implements SignedDocument {
     private static final int PORTION = 1 << 15;
 
     private final TextDocument text;
+    private Consumer<? super TextChange> listener = change -> {};
 
     /**
      * Creates an empty text.
@@ -43,6 +46,14 @@ public final class SignedText implements SignedDocument {
      */
     public TextDocument text() {
         return text;
+    }
+
+    /**
+     * Sets the listener for the changes of merged entries. It is called while the replica is working, and must only record
+     * them. A document that replaces this one after an equivocation has no listener.
+     */
+    public void onMerge(Consumer<? super TextChange> listener) {
+        this.listener = listener;
     }
 
     @Override
@@ -146,7 +157,8 @@ public final class SignedText implements SignedDocument {
         if (events < stretch.events()) {
             throw new ProtocolException("an entry of " + stretch.events() + " events has operations for " + events);
         }
-        text.merge(List.of(new TextRun(stretch.first(), stretch.parents(), operations)));
+        listener.accept(text.merge(List.of(new TextRun(stretch.first(), stretch.parents(), operations)))
+                .change());
     }
 
     private static TextOperation read(JsonArray json) throws ProtocolException {

@@ -76,6 +76,11 @@ public final class SignedPeer implements SyncDocument<List<SignedItem>> {
         }));
     }
 
+    /** Sends an entry or proof that the replica has accepted from another source, such as a file, with the next push. */
+    public void offer(SignedItem item) {
+        add(item);
+    }
+
     /** Returns the number of received items that have not been checked yet. */
     public int unchecked() {
         return inbox.size() + (checking ? 1 : 0);

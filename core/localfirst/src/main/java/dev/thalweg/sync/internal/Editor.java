@@ -54,7 +54,13 @@ public abstract class Editor<C> {
 
     /** Reports a change that another replica has made. */
     public final void merged(C change) {
-        report(change, false);
+        mergedAll(List.of(change));
+    }
+
+    /** Reports changes that other replicas have made. */
+    final void mergedAll(List<C> changes) {
+        changes.forEach(change -> enqueue(change, false));
+        notifyListeners();
     }
 
     /** Must be called before each edit. */
@@ -69,12 +75,12 @@ public abstract class Editor<C> {
     /** Must be called after each edit. Returns whether it has changed the contents. */
     final boolean done(C change) {
         edited.run();
-        report(change, true);
+        enqueue(change, true);
+        notifyListeners();
         return !isEmpty(change);
     }
 
-    /* If a listener edits, the other listeners receive that change after the current one. */
-    private void report(C change, boolean local) {
+    private void enqueue(C change, boolean local) {
         if (isEmpty(change)) {
             return;
         }
@@ -85,6 +91,10 @@ public abstract class Editor<C> {
                 }
             });
         }
+    }
+
+    /* If a listener edits, the other listeners receive that change after the current one. */
+    private void notifyListeners() {
         if (!notifying) {
             notifying = true;
             ThrowableCollector thrown = new ThrowableCollector();

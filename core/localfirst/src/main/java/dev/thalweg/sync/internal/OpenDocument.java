@@ -66,7 +66,7 @@ public final class OpenDocument<C> {
     /** Returns whether there are edits that the other end of the link may lack. */
     public boolean isDirty() {
         return stored != null ? stored.isDirty()
-                : replica.hasUnfinishedEdits() || replica.acknowledged(link) < replica.size();
+                : replica.hasUnsignedEdits() || replica.acknowledged(link) < replica.size();
     }
 
     /** Stores and sends new events. */
@@ -87,8 +87,8 @@ public final class OpenDocument<C> {
     }
 
     static void whenSynced(Replica<?> replica, Link link, Outcome<SyncClient.SyncReport> outcome) {
-        replica.whenSettled(Outcome.then(outcome, signed -> link.whenSynced(Outcome.then(outcome,
-                report -> replica.whenSettled(Outcome.then(outcome, applied -> outcome.succeeded(report)))))));
+        replica.whenSigned(Outcome.then(outcome, signed -> link.whenSynced(Outcome.then(outcome,
+                report -> replica.whenVerified(() -> outcome.succeeded(report))))));
     }
 
     private final class LinkEvents implements SyncSession.Listener<C> {
@@ -107,11 +107,13 @@ public final class OpenDocument<C> {
 
         @Override
         public void synced() {
-            replica.exchanged();
-            if (stored != null) {
-                stored.exchanged();
-            }
-            listener.synced();
+            replica.exchanged(link);
+            replica.whenVerified(() -> {
+                if (stored != null) {
+                    stored.exchanged();
+                }
+                listener.synced();
+            });
         }
 
         @Override

@@ -22,6 +22,11 @@ public interface Replica<C> {
     /** Returns the kind of the document. */
     DocumentKind kind();
 
+    /** Returns the name of the kind in the keys of a store. */
+    default String storedKind() {
+        return kind().label();
+    }
+
     /** Returns the name of this replica. */
     String agent();
 
@@ -71,15 +76,20 @@ public interface Replica<C> {
     }
 
     /** Notes that the other end of the link has the same events. */
-    default void exchanged() {}
+    default void exchanged(Link link) {}
 
-    /** Returns whether there are local edits that are no events yet, because they are being signed. */
-    default boolean hasUnfinishedEdits() {
+    /** Returns whether there are local edits that are no events yet, because they must be signed. */
+    default boolean hasUnsignedEdits() {
         return false;
     }
 
-    /** Waits until all local edits have become events, and all received events have been applied. */
-    default void whenSettled(Outcome<Boolean> outcome) {
+    /** Waits until the local edits have become events. */
+    default void whenSigned(Outcome<Boolean> outcome) {
         outcome.succeeded(true);
+    }
+
+    /** Runs a task when the events that were received so far have been verified and applied. */
+    default void whenVerified(Runnable task) {
+        task.run();
     }
 }

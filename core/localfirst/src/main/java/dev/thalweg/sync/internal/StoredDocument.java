@@ -96,17 +96,17 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         this.timers = timers;
         name = (document.kind() == DocumentKind.TEXT ? "text " : "document ") + url.documentId();
         address = url.endpoint().ordererUrl();
-        key = key(document.kind(), url);
+        key = key(document.storedKind(), url);
         reports = new StoreReports<>(store.place, timers);
         rounds = new StoreRounds(timers, new Round());
         log = new DocumentLog(store.journal, DeviceStore.LOG + key, store.ids, reports::damaged);
         unassigned = new UnassignedText(store, url, reports::damaged);
         // All kinds share this stream: a document that was rejected for its kind cannot be opened with that kind again.
-        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key(DocumentKind.TEXT, url), reports::damaged);
+        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key("text", url), reports::damaged);
     }
 
-    private static String key(DocumentKind kind, DocumentUrl url) {
-        return DeviceStore.key(kind.label(), url.endpoint().tenant(), url.documentId());
+    private static String key(String kind, DocumentUrl url) {
+        return DeviceStore.key(kind, url.endpoint().tenant(), url.documentId());
     }
 
     /**
@@ -178,7 +178,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
 
     @Override
     public boolean isDirty() {
-        return document.hasUnfinishedEdits() || Math.max(sent, link == null ? 0 : document.acknowledged(link)) < size();
+        return document.hasUnsignedEdits() || Math.max(sent, link == null ? 0 : document.acknowledged(link)) < size();
     }
 
     /** Returns the failure of the store if there are edits that neither it nor the service has. */
@@ -253,9 +253,9 @@ public final class StoredDocument<C> implements DeviceStore.Open {
     /** Reads what other clients have stored, and stores all events. Fails if the store does, or is closed. */
     @Override
     public void whenStored(Outcome<Boolean> outcome) {
-        document.whenSettled(new Outcome<>() {
+        document.whenSigned(new Outcome<>() {
             @Override
-            public void succeeded(Boolean settled) {
+            public void succeeded(Boolean signed) {
                 rounds.run(outcome);
             }
 

@@ -83,6 +83,28 @@ public final class TableEditor extends Editor<List<RowChange>> {
         return values;
     }
 
+    /** Continues with another document, and returns the difference. Earlier edits cannot be undone any more. */
+    List<RowChange> replace(TableDocument next) {
+        List<RowChange> changes = new ArrayList<>();
+        for (String table : document.tables()) {
+            document.rows(table).forEach((row, values) -> {
+                if (!values.equals(next.row(table, row))) {
+                    changes.add(new RowChange.DeleteRow(table, row));
+                }
+            });
+        }
+        for (String table : next.tables()) {
+            next.rows(table).forEach((row, values) -> {
+                if (!values.equals(document.row(table, row))) {
+                    changes.add(new RowChange.InsertRow(table, row, values));
+                }
+            });
+        }
+        document = next;
+        forgetSteps();
+        return changes;
+    }
+
     private static void requireValid(String table, String row, JsonObject values) {
         var unused = new RowOperation.Insert(table, row, values);
         requireSendable(JsonArray.of(JsonValue.of(table), JsonValue.of(row), values), "the row with its id");

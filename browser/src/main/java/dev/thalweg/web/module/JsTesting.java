@@ -1,0 +1,20 @@
+package dev.thalweg.web.module;
+
+import dev.thalweg.byzantine.testing.InsecureSigning;
+import dev.thalweg.sync.internal.SigningSuite;
+import org.teavm.jso.JSClass;
+import org.teavm.jso.JSExport;
+import org.teavm.jso.JSObject;
+
+/** The functions of {@code thalweg/testing}. {@code thalweg/local} does not export them. */
+@JSClass(name = "Testing")
+final class JsTesting {
+    private JsTesting() {}
+
+    @JSExport
+    public static Object insecureTestKey(JSObject name) {
+        Errors.install();
+        return new JsSigningKey(new SigningSuite(InsecureSigning.signer(Js.text(name, "name")),
+                InsecureSigning.VERIFIER, InsecureSigning.HASHING));
+    }
+}
