@@ -38,7 +38,7 @@ final class Errors {
             installed = true;
             define(() -> {
                 throw new IllegalStateException();
-            }, Errors::code);
+            }, Errors::codeOf);
         }
     }
 
@@ -60,8 +60,12 @@ final class Errors {
     @JSBody(params = "error", script = "return String(error);")
     private static native String text(JSObject error);
 
-    private static String code(JSObject error) {
-        Throwable thrown = JSExceptions.getJavaException(error);
+    private static String codeOf(JSObject error) {
+        return code(JSExceptions.getJavaException(error));
+    }
+
+    /** Returns the {@code code} of the error for an exception. */
+    static String code(Throwable thrown) {
         if (thrown instanceof IllegalArgumentException) {
             return "argument";
         }

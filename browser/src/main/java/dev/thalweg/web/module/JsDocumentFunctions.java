@@ -22,24 +22,23 @@ import org.teavm.jso.core.JSPromise;
  */
 @JSClass(name = "DocumentFunctions")
 public final class JsDocumentFunctions {
-    private static final DocumentFunctions DOCUMENTS = new DocumentFunctions();
+    private static final DocumentFunctions DOCUMENTS = HandleFunctions.DOCUMENTS;
     private static final Map<Integer, JsSession> SESSIONS = new HashMap<>();
 
     private JsDocumentFunctions() {}
 
     private static int handle(JSObject value) {
         Errors.install();
-        double handle = Js.whole(value, "handle");
-        return (int) Math.max(-1, Math.min(handle, Integer.MAX_VALUE));
+        return HandleFunctions.handle(value);
     }
 
     /* Notifies the session of an edited document, and returns the result of the edit. */
-    private static JSObject edited(int document, String result) {
+    private static JSObject edited(int document, JSObject result) {
         JsSession session = SESSIONS.get(document);
         if (session != null) {
             session.edited();
         }
-        return Js.out(result);
+        return result;
     }
 
     /* Returns the handle of a document that is about to be edited, unless its session is read-only. */
@@ -102,7 +101,7 @@ public final class JsDocumentFunctions {
     @JSExport
     public static int createDoc(JSObject peer) {
         Errors.install();
-        return DOCUMENTS.createDoc(Js.text(peer, "peer_id"));
+        return HandleFunctions.create(peer);
     }
 
     @JSExport
@@ -119,33 +118,31 @@ public final class JsDocumentFunctions {
     public static JSObject docInsert(JSObject document, JSObject table, JSObject row, JSObject values)
             throws ProtocolException {
         int handle = editing(document);
-        return edited(handle, DOCUMENTS.docInsert(handle, Js.text(table, "tbl"), Js.text(row, "row_id"),
-                Js.text(values, "values_json")));
+        return edited(handle, HandleFunctions.insert(handle, table, row, values));
     }
 
     @JSExport
     public static JSObject docUpdate(JSObject document, JSObject table, JSObject row, JSObject column, JSObject value)
             throws ProtocolException {
         int handle = editing(document);
-        return edited(handle, DOCUMENTS.docUpdate(handle, Js.text(table, "tbl"), Js.text(row, "row_id"),
-                Js.text(column, "col"), Js.text(value, "value_json")));
+        return edited(handle, HandleFunctions.update(handle, table, row, column, value));
     }
 
     @JSExport
     public static JSObject docDelete(JSObject document, JSObject table, JSObject row) {
         int handle = editing(document);
-        return edited(handle, DOCUMENTS.docDelete(handle, Js.text(table, "tbl"), Js.text(row, "row_id")));
+        return edited(handle, HandleFunctions.delete(handle, table, row));
     }
 
     @JSExport
     public static JSObject docMergeRemote(JSObject document, JSObject runs) throws ProtocolException {
         int handle = handle(document);
-        return edited(handle, DOCUMENTS.docMergeRemote(handle, Js.text(runs, "runs_json")));
+        return edited(handle, HandleFunctions.mergeRemote(handle, runs));
     }
 
     @JSExport
     public static JSObject docGetPending(JSObject document, JSObject known) throws ProtocolException {
-        return Js.out(DOCUMENTS.docGetPending(handle(document), Js.text(known, "known_json")));
+        return HandleFunctions.getPending(handle(document), known);
     }
 
     @JSExport
@@ -156,23 +153,22 @@ public final class JsDocumentFunctions {
     @JSExport
     public static JSObject ephemeralSet(JSObject document, JSObject namespace, JSObject key, JSObject value,
             JSObject timestamp) throws ProtocolException {
-        return Js.out(DOCUMENTS.ephemeralSet(handle(document), Js.text(namespace, "ns"), Js.text(key, "key"),
-                Js.text(value, "value_json"), Js.number(timestamp, "timestamp")));
+        return HandleFunctions.ephemeralSet(handle(document), namespace, key, value, timestamp);
     }
 
     @JSExport
     public static JSObject ephemeralGet(JSObject document, JSObject namespace, JSObject key) {
-        return Js.out(DOCUMENTS.ephemeralGet(handle(document), Js.text(namespace, "ns"), Js.text(key, "key")));
+        return HandleFunctions.ephemeralGet(handle(document), namespace, key);
     }
 
     @JSExport
     public static JSObject ephemeralGetAll(JSObject document, JSObject namespace) {
-        return Js.out(DOCUMENTS.ephemeralGetAll(handle(document), Js.text(namespace, "ns")));
+        return HandleFunctions.ephemeralGetAll(handle(document), namespace);
     }
 
     @JSExport
     public static JSObject ephemeralMerge(JSObject document, JSObject entries) throws ProtocolException {
-        return Js.out(DOCUMENTS.ephemeralMerge(handle(document), Js.text(entries, "entries_json")));
+        return HandleFunctions.ephemeralMerge(handle(document), entries);
     }
 
     @JSExport

@@ -122,6 +122,8 @@ public final class Programs {
         if (!program.runtime().isEmpty()) {
             copy("org/teavm/backend/wasm/wasm-gc-module-runtime.min.js",
                     folder.resolve(program.runtime() + "-runtime.js"));
+        }
+        if (!program.runtime().isEmpty() && program.debug()) {
             copy("org/teavm/backend/wasm/deobfuscator.wasm", folder.resolve(program.runtime() + "-deobfuscator.wasm"));
         }
         publish(folder, file.resolveSibling(""));
