@@ -1,0 +1,67 @@
+package dev.thalweg.replication.internal;
+
+import dev.thalweg.bytes.Utf8;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.replication.StreamExtent;
+
+/** The value that says which keys belong to a stream of a {@link KeyValueJournal}. Each change replaces it. */
+final class StreamHead {
+    private static final int FORMAT = 1;
+
+    /** That of the value from which this was read; empty if there was none. */
+    String stamp = "";
+    /** Empty after a deletion. */
+    String name = "";
+    /** The number of deletions. */
+    int generation;
+    /** Whether keys of earlier generations may be left. */
+    boolean deleting;
+    int truncated;
+    int version;
+    /** The random name of the snapshot's parts; empty if there is no snapshot. */
+    String snapshot = "";
+    int snapshotVersion;
+    int snapshotLength;
+    int snapshotChecksum;
+
+    static StreamHead read(KeyValueStore.Entry entry) throws ProtocolException {
+        JsonObject json = JsonCasts.object(JsonValue.parse(Utf8.decode(entry.bytes())), "a head");
+        json.integer("format", FORMAT, FORMAT);
+        StreamHead head = new StreamHead();
+        head.stamp = entry.stamp();
+        head.name = json.string("name");
+        head.generation = json.integer("generation", 0, Integer.MAX_VALUE - 1);
+        head.deleting = json.optionalBool("deleting", false);
+        head.version = json.integer("version", 0, Integer.MAX_VALUE - 1);
+        head.truncated = json.integer("truncated", 0, head.version);
+        JsonObject snapshot = json.optionalObject("snapshot");
+        if (snapshot != null) {
+            head.snapshot = snapshot.string("parts");
+            head.snapshotVersion = snapshot.integer("version", 0, Integer.MAX_VALUE);
+            head.snapshotLength = snapshot.integer("length", 0, JournalLimits.MAX_RECORD);
+            head.snapshotChecksum = snapshot.integer("checksum", Integer.MIN_VALUE, Integer.MAX_VALUE);
+        }
+        return head;
+    }
+
+    byte[] encode() {
+        JsonObject.Builder json = JsonObject.builder().put("format", FORMAT).put("name", name)
+                .put("generation", generation).put("truncated", truncated).put("version", version);
+        if (deleting) {
+            json.put("deleting", true);
+        }
+        if (!snapshot.isEmpty()) {
+            json.put("snapshot", JsonObject.builder().put("parts", snapshot).put("version", snapshotVersion)
+                    .put("length", snapshotLength).put("checksum", snapshotChecksum).build());
+        }
+        return Utf8.encode(json.build().toJson());
+    }
+
+    StreamExtent extent() {
+        return new StreamExtent(truncated, version);
+    }
+}
