@@ -12,6 +12,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.internal.SharedJournal;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayDeque;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * deletes the document. A push notices that because it names the expected version, and other requests compare the version
  * first. If events are gone, all subscriptions end. The clients then connect again and pull, and so find out which events
  * to send again, or that their document was deleted.
+ *
+ * Several hubs can write to a SharedJournal. Each compares the version before pushes, too, and merges the records of the
+ * others instead of reading the whole document again.
  *
  * The first push with events determines the kind of the document, and later the first record of the journal. Requests
  * for another kind are rejected, and subscribers that expect another kind are closed.
@@ -137,6 +141,11 @@ public final class SyncHub implements SyncTransport {
         PersistedDocument<?> document = stored.journal.document();
         // Two bytes per character.
         return (document == null ? 0 : document.memory()) + 2.0 * members.presence().characters();
+    }
+
+    /** Returns the presence of all peers. */
+    public EphemeralState presence() {
+        return members.presence().state();
     }
 
     /**
@@ -263,6 +272,8 @@ public final class SyncHub implements SyncTransport {
     public void push(DocumentKind kind, String peer, List<EventRun> events, Outcome<PushReply> outcome) {
         if (VersionVectors.count(events) > limits.maxPush()) {
             outcome.failed(tooMuch(limits.maxPush()));
+        } else if (storage instanceof SharedJournal) {
+            enqueueChecked(outcome, () -> merge(kind, peer, events, outcome));
         } else {
             enqueue(outcome, () -> merge(kind, peer, events, outcome));
         }
@@ -355,15 +366,17 @@ public final class SyncHub implements SyncTransport {
             @Override
             public void succeeded(HubDocument opened) {
                 boolean deleted = opened.deletions.records() != stored.deletions.records();
+                // The snapshot of another hub has its order, so the new events need not be the last ones.
+                boolean reordered = storage instanceof SharedJournal && opened.journal.snapshotVersion() > version;
                 stored = opened;
                 PersistedDocument<?> document = opened.journal.document();
-                if (deleted || opened.journal.version() < version || opened.size() < known) {
+                if (deleted || reordered || opened.journal.version() < version || opened.size() < known) {
                     members.close(Failure.temporary(503, "the document was deleted or has lost events"));
                     if (deleted) {
                         members.clearPresence();
                     }
                 } else if (document != null && document.size() > known) {
-                    members.broadcast(document.kind(), document.eventsFrom(known), "");
+                    broadcastFrom(known, document);
                 }
                 resume(then);
             }
@@ -374,6 +387,28 @@ public final class SyncHub implements SyncTransport {
                 resume(then);
             }
         });
+    }
+
+    private void broadcastFrom(int known, PersistedDocument<?> document) {
+        if (known == 0) {
+            members.closeOthers(document);
+        }
+        if (members.size() > 0) {
+            members.broadcast(document.kind(), document.eventsFrom(known), "");
+        }
+    }
+
+    /* Merges the records of other hubs up to a version, or else reads the document again. */
+    private void catchUp(int upTo, Runnable then) {
+        int known = stored.size();
+        int version = stored.journal.version();
+        stored.journal.catchUp(upTo, () -> resume(() -> {
+            PersistedDocument<?> document = stored.journal.document();
+            if (document != null && document.size() > known) {
+                broadcastFrom(known, document);
+            }
+            then.run();
+        }), () -> reload(known, version, then));
     }
 
     /* Runs a task before all waiting requests. */
@@ -435,7 +470,7 @@ public final class SyncHub implements SyncTransport {
                     if (extent.version() == stored.journal.version()) {
                         resume(task);
                     } else {
-                        reload(stored.size(), stored.journal.version(), ifOpen(outcome, task));
+                        catchUp(extent.version(), ifOpen(outcome, task));
                     }
                 }
 

@@ -10,6 +10,7 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.internal.SharedJournal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class SyncJournal {
     private final List<String> damage = new ArrayList<>();
     private @Nullable PersistedDocument<?> document;
     private int version;
+    private int snapshotVersion;
     /* The number of records since the snapshot. */
     private int records;
     private boolean saving;
@@ -100,20 +102,69 @@ public final class SyncJournal {
 
     private void read(Outcome<SyncJournal> outcome) {
         journal.read(stream, version, PAGE, Outcome.then(outcome, entries -> {
-            for (JournalEntry entry : entries) {
-                take(entry, false);
-                records++;
-            }
             if (entries.isEmpty()) {
                 outcome.succeeded(SyncJournal.this);
+            } else if (journal instanceof SharedJournal && entries.get(0).version() > version + 1) {
+                // Another process has replaced records with a snapshot in the meantime.
+                journal.snapshot(stream, Outcome.then(outcome, snapshot -> {
+                    if (snapshot != null && snapshot.version() > version) {
+                        take(snapshot, true);
+                    } else {
+                        entries.forEach(entry -> take(entry, false));
+                    }
+                    read(outcome);
+                }));
             } else {
+                entries.forEach(entry -> take(entry, false));
                 read(outcome);
             }
         }));
     }
 
+    /**
+     * Merges the records that other processes have appended to a {@link SharedJournal}.
+     *
+     * @param upTo the version to reach at least
+     * @param impossible called instead of {@code reached} if the document must be read again
+     */
+    void catchUp(int upTo, Runnable reached, Runnable impossible) {
+        // Pending events that became ready would be part of the document, but in no record.
+        if (!(journal instanceof SharedJournal) || upTo <= version || hasPending()) {
+            impossible.run();
+            return;
+        }
+        journal.read(stream, version, PAGE, new Outcome<>() {
+            @Override
+            public void succeeded(List<JournalEntry> entries) {
+                int damaged = damage.size();
+                boolean follows = !entries.isEmpty() && entries.get(0).version() == version + 1;
+                if (follows) {
+                    entries.forEach(entry -> take(entry, false));
+                }
+                if (!follows || damage.size() > damaged || hasPending()) {
+                    impossible.run();
+                } else if (version < upTo) {
+                    catchUp(upTo, reached, impossible);
+                } else {
+                    reached.run();
+                }
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                impossible.run();
+            }
+        });
+    }
+
+    private boolean hasPending() {
+        return document != null && document.waiting() > 0;
+    }
+
     private void take(JournalEntry entry, boolean snapshot) {
         version = entry.version();
+        snapshotVersion = snapshot ? version : snapshotVersion;
+        records = snapshot ? 0 : records + 1;
         switch (entry) {
             case JournalEntry.Intact intact -> {
                 try {
@@ -134,6 +185,11 @@ public final class SyncJournal {
     /** Returns the version of the last record that was read or appended. */
     int version() {
         return version;
+    }
+
+    /** Returns the version of the snapshot that was read, or 0. */
+    int snapshotVersion() {
+        return snapshotVersion;
     }
 
     /** Returns the document, or null if there are no events yet. */
@@ -208,6 +264,14 @@ public final class SyncJournal {
 
             @Override
             public void failed(Failure failure) {
+                // The log of a signed document must have the same order in all processes.
+                if (failure.code() == Journal.STALE && journal instanceof SharedJournal && document != null
+                        && document.kind() != DocumentKind.SIGNED) {
+                    version = before;
+                    records--;
+                    catchUp(before + 1, () -> append(events, outcome), () -> outcome.failed(failure));
+                    return;
+                }
                 // The record may have been written nevertheless. The next one must follow it.
                 journal.extent(stream, new Outcome<>() {
                     @Override
@@ -250,7 +314,9 @@ public final class SyncJournal {
                     // Another process has deleted the stream, and the snapshot must not bring the document back.
                     journal.delete(stream, Outcome.ignored());
                 } else {
-                    journal.truncate(stream, upTo, Outcome.ignored());
+                    // Other processes that are slightly behind need not read the snapshot.
+                    int kept = journal instanceof SharedJournal ? Math.min(upTo, limits.maxRecords()) : 0;
+                    journal.truncate(stream, upTo - kept, Outcome.ignored());
                 }
             }
 
