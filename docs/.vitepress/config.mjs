@@ -57,6 +57,7 @@ const sidebar = [
     page("PostgreSQL", "operating/postgresql"),
     page("Clusters", "operating/clusters"),
     page("Deployment", "operating/deployment"),
+    page("Cloudflare Workers and Deno", "edge"),
     page("Upgrades", "operating/upgrades"),
     page("Troubleshooting", "operating/troubleshooting"),
     page("Web console", "console"),
@@ -78,6 +79,7 @@ const sidebar = [
     page("Presence protocol", "specifications/presence"),
     page("Sync API", "specifications/sync-api"),
     page("File format", "specifications/event-file"),
+    page("Key-value journals", "specifications/key-value-journal"),
     page("Schemas", "specifications/schemas"),
   ], true),
   section("Internals", [

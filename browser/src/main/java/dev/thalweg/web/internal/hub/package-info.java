@@ -1,0 +1,8 @@
+/**
+ * The compiled sync server for Cloudflare Workers and Deno. Start with {@link dev.thalweg.web.internal.hub.HubModule}. Not
+ * part of the API.
+ */
+@NullMarked
+package dev.thalweg.web.internal.hub;
+
+import org.jspecify.annotations.NullMarked;

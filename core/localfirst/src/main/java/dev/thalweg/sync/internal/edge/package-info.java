@@ -1,0 +1,8 @@
+/**
+ * The sync API for runtimes with one thread and a key-value store, such as Cloudflare Workers and Deno. Start with
+ * {@link dev.thalweg.sync.internal.edge.EdgeService}. Not part of the API.
+ */
+@NullMarked
+package dev.thalweg.sync.internal.edge;
+
+import org.jspecify.annotations.NullMarked;

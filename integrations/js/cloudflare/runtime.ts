@@ -1,0 +1,39 @@
+// The parts of the Workers runtime that this adapter uses. Applications need no package with types for them.
+
+/** A binding to a class of Durable Objects. */
+export interface DocumentNamespace {
+    getByName(name: string): { fetch(request: Request): Promise<Response> };
+}
+
+/** A hibernating WebSocket, or one end of a pair. */
+export interface WorkerSocket extends WebSocket {
+    accept(): void;
+    serializeAttachment(value: unknown): void;
+    deserializeAttachment(): unknown;
+}
+
+/** `DurableObjectState`. */
+export interface ObjectState {
+    storage: {
+        sql: { exec(query: string, ...values: unknown[]): { toArray(): Record<string, unknown>[] } };
+        transactionSync<T>(work: () => T): T;
+        setAlarm(time: number): Promise<void>;
+    };
+    acceptWebSocket(socket: WorkerSocket): void;
+    getWebSockets(): WorkerSocket[];
+    setWebSocketAutoResponse(pair: object): void;
+}
+
+declare const WebSocketPair: new () => { 0: WorkerSocket; 1: WorkerSocket };
+declare const WebSocketRequestResponsePair: new (request: string, response: string) => object;
+
+/** Returns the server's end of a new WebSocket, and the response that gives the client the other one. */
+export function upgrade(): [WorkerSocket, Response] {
+    const pair = new WebSocketPair();
+    return [pair[1], new Response(null, { status: 101, webSocket: pair[0] } as ResponseInit)];
+}
+
+/** Lets the runtime answer a message without waking the object. */
+export function answerAlways(state: ObjectState, request: string, response: string): void {
+    state.setWebSocketAutoResponse(new WebSocketRequestResponsePair(request, response));
+}

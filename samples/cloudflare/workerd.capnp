@@ -1,0 +1,23 @@
+# For workerd on this machine. The script "run" passes the address and the folder.
+using Workerd = import "/workerd/workerd.capnp";
+
+const config :Workerd.Config = (
+  services = [
+    (name = "main", worker = .worker),
+    (name = "data", disk = (writable = true)),
+    # The Worker sends no requests.
+    (name = "internet", network = (allow = [])),
+  ],
+  sockets = [(name = "http", http = (), service = "main")],
+);
+
+const worker :Workerd.Worker = (
+  compatibilityDate = "2026-11-01",
+  modules = [(name = "worker.js", esModule = embed "worker.js")],
+  durableObjectNamespaces = [(className = "Document", uniqueKey = "documents", enableSql = true)],
+  durableObjectStorage = (localDisk = "data"),
+  bindings = [
+    (name = "DOCUMENTS", durableObjectNamespace = "Document"),
+    (name = "TENANT_KEY", text = "12345"),
+  ],
+);
