@@ -32,8 +32,13 @@ final class AppendLog implements AutoCloseable {
 
     private static final int CAPACITY = 1024 * 1024;
     private static final int HEADER = 16;
-    /* Bytes. The database writes larger groups with less effort than both files together. */
-    private static final int LARGEST = 4 * 1024;
+    /*
+     * Bytes per document. A commit of the database writes at least one page for each document, and larger appends with
+     * less effort than both files together.
+     */
+    private static final int PER_DOCUMENT = 4 * 1024;
+    /* Bytes of a record. */
+    private static final int LARGEST = 128 * 1024;
     /* Of a character in UTF-8. */
     private static final int MOST_BYTES = 3;
 
@@ -66,15 +71,16 @@ final class AppendLog implements AutoCloseable {
         }
     }
 
-    /** Returns whether a group consists of few messages and nothing else, and there is space for it. */
+    /** Returns whether a group consists of few messages per document and nothing else, and there is space for it. */
     boolean fits(List<StoreWrite> group) {
         int bytes = 0;
+        long limit = Math.min(LARGEST, (long) PER_DOCUMENT * group.size());
         for (StoreWrite write : group) {
             if (!(write instanceof Append append) || append.checkpoint() != null || append.ref() != null) {
                 return false;
             }
             bytes += size(append);
-            if (bytes > LARGEST) {
+            if (bytes > limit) {
                 return false;
             }
         }

@@ -7,6 +7,7 @@ import dev.thalweg.server.storage.StoreWrite.Put;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +86,21 @@ class AppendLogTest {
         log.add(List.of(append(3, "same")));
         assertThat(AppendLog.run(file)).isNotEqualTo(run).isNotZero();
         assertThat(log.read()).containsExactly(append(3, "same"));
+    }
+
+    @Test
+    void acceptsFewMessagesOfManyDocuments() throws Exception {
+        List<StoreWrite> group = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            group.add(new Append(new DocumentKey("acme", "plan " + i), append(1, "€".repeat(500)).messages(), null,
+                    null));
+        }
+        assertThat(log.fits(group)).isTrue();
+        log.add(group);
+        assertThat(log.read()).isEqualTo(group);
+
+        group.addAll(List.copyOf(group));
+        assertThat(log.fits(group)).isFalse();
     }
 
     @Test

@@ -175,6 +175,16 @@ public final class DocumentStorage {
     }
 
     /**
+     * Throws if there is no such document. Unlike {@link #existing}, it does not make the store insert the latest
+     * messages of all documents.
+     */
+    void requireExisting(DocumentKey key) throws Refusal, StoreException {
+        if (store.ref(key, key.documentId()) == null) {
+            existing(key);
+        }
+    }
+
+    /**
      * Stores a summary, which becomes the latest when the service accepts a summarize message with it.
      *
      * @param parent the commit that handles in the tree refer to, or null if there are none
@@ -190,7 +200,7 @@ public final class DocumentStorage {
     }
 
     private void requireSpace(DocumentKey key) throws Refusal, StoreException {
-        existing(key);
+        requireExisting(key);
         writes.requireQuota(key.tenantId(), false);
     }
 

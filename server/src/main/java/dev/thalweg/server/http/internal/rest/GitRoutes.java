@@ -138,9 +138,7 @@ final class GitRoutes {
         if (writes && claims.documentId().isEmpty()) {
             documents.createIfMissing(key);
         }
-        if (store.header(key) == null) {
-            throw new Refusal(404, "No such document: " + claims.documentId());
-        }
+        documents.requireExisting(key);
         if (writes) {
             this.writes.requireQuota(tenantId, false);
         }

@@ -117,7 +117,7 @@ public final class RestRoutes {
     }
 
     private RestResponse session(RestCall call) throws Refusal, ProtocolException, StoreException {
-        documents.existing(key(call));
+        documents.requireExisting(key(call));
         return RestResponse.ok(ServiceAddresses.of(call.request(), call.parameter("document")));
     }
 
