@@ -279,6 +279,15 @@ export class Session<Change = Edit | TableChange> {
     stored(options?: WaitOptions): Promise<void>;
     /** Whether there are edits that the server has not acknowledged, including those from the store. */
     readonly dirty: boolean;
+    /** Whether edits throw, because the user may only read. Without a connection, the last known value. */
+    readonly readOnly: boolean;
+    /**
+     * Adds a listener for changes of {@link readOnly}. Edits that are pending when the user loses the right to write stay
+     * pending and are sent if it is granted again.
+     *
+     * @returns a function that removes the listener
+     */
+    onReadOnlyChanged(listener: (readOnly: boolean) => void): () => void;
     /**
      * The texts that the store keeps because they can never be sent as edits, oldest first: copies of this document that the
      * server has rejected or deleted, and what edits inserted that depend on a damaged record. Those of tables and lists are JSON.

@@ -14,6 +14,8 @@ const sidebar = [
     page("Choose a data type", "data-types"),
     page("Concepts", "concepts"),
     page("Offline and reconnecting", "offline"),
+    page("Viewers and lost access", "permissions"),
+    page("Add parts to a schema", "schema-changes"),
     page("Stores on devices", "stores"),
     page("Texts in editors", "editors"),
     page("Glossary", "glossary"),

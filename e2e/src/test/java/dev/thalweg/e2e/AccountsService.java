@@ -29,7 +29,7 @@ import org.sqlite.SQLiteDataSource;
 /** A service with accounts on a free port, and one tenant with members. All users have the same password. */
 final class AccountsService implements AutoCloseable {
     static final String PASSWORD = "correct horse";
-    private static final String KEY = "administrator-key-with-32-letters";
+    static final String KEY = "administrator-key-with-32-letters";
 
     private final String tenant;
     private final Accounts accounts;

@@ -346,15 +346,17 @@ class ConsoleIT {
         click(noor, "Set password");
         assertThat(heading(noor)).hasText("Noor");
         assertThat(noor.locator("#menu")).hasText("Account");
-        fill(noor, Map.of("Your name", MARKUP));
+        fill(noor, Map.of("Your name", "Noor <b>Khan</b>"));
         click(noor, "Change name");
-        assertThat(heading(noor)).hasText(MARKUP);
+        assertThat(heading(noor)).hasText("Noor <b>Khan</b>");
     }
 
     @Test
     void closesAConnectionToALocalFirstDocument() throws Exception {
         try (ThalwegClient client = client("tinylicious", "12345")) {
-            client.openText("soundings").get(60, TimeUnit.SECONDS);
+            SharedDocument<RichText> soundings = client.openText("soundings").get(60, TimeUnit.SECONDS);
+            soundings.edit(text -> text.insert(0, "3.2 m"));
+            soundings.synced().get(60, TimeUnit.SECONDS);
             Page page = console("clients");
             Locator row = page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("soundings"));
             String since = row.locator("time").getAttribute("datetime");

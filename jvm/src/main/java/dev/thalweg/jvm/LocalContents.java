@@ -64,6 +64,15 @@ interface LocalContents<T, C> {
         return new Edited<>(replica, editor, new TypedList<>(editor, codec));
     }
 
+    private static Runnable check(Runnable requireThread, BooleanSupplier allowsEdits) {
+        return () -> {
+            requireThread.run();
+            if (!allowsEdits.getAsBoolean()) {
+                throw new IllegalStateException("read-only access: the token of this client does not allow edits");
+            }
+        };
+    }
+
     /** A text, which has its own methods for edits and listeners. */
     final class Text implements LocalContents<RichText, RichChange> {
         private final TextReplica replica;
@@ -86,7 +95,7 @@ interface LocalContents<T, C> {
         @Override
         public void attach(Runnable requireThread, BooleanSupplier allowsEdits, Runnable edited) {
             undo = new TextUndoManager(value());
-            value().checkEdits(requireThread);
+            value().checkEdits(check(requireThread, allowsEdits));
             value().host().readOnly = () -> !allowsEdits.getAsBoolean();
         }
 
@@ -109,12 +118,7 @@ interface LocalContents<T, C> {
         @Override
         public void attach(Runnable requireThread, BooleanSupplier allowsEdits, Runnable edited) {
             editor.edited = edited;
-            editor.check = () -> {
-                requireThread.run();
-                if (!allowsEdits.getAsBoolean()) {
-                    throw new IllegalStateException("read-only access: the token of this client does not allow edits");
-                }
-            };
+            editor.check = check(requireThread, allowsEdits);
         }
 
         @Override

@@ -78,7 +78,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
                         new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false)),
                 new Changes());
         session = open.link();
-        contents.attach(platform.strict().timers()::requireThread, session::allowsEdits, () -> {
+        contents.attach(platform.strict().timers()::requireThread, open::allowsEdits, () -> {
             if (!applying) {
                 edited();
             }
@@ -141,6 +141,11 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
             for (EphemeralChange change : changes) {
                 values.getOrDefault(change.namespace(), List.of()).forEach(PresenceValue::changed);
             }
+        }
+
+        @Override
+        public void readOnlyChanged(boolean readOnly) {
+            SyncedDocument.this.readOnlyChanged(readOnly);
         }
 
         @Override
@@ -232,7 +237,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
 
     @Override
     boolean rejectsEdits() {
-        return !session.allowsEdits();
+        return !open.allowsEdits();
     }
 
     @Override

@@ -109,7 +109,7 @@ class SyncSessionTest {
             bob.write(" Up the hill.");
             reader.until(() -> reader.text.text().equals("Down the river. Up the hill."));
             assertThat(reader.failures).isEmpty();
-            assertThat(alice.presence.get("carets", "reader")).isNull();
+            alice.until(() -> alice.presence.get("carets", "reader") != null);
         }
     }
 }

@@ -275,7 +275,7 @@ class SyncTest {
         Socket reader = socket("?peer_id=bob", join(TestTokens.of("doc", List.of(Scopes.READ))));
         assertThat(reader.next()).startsWith("{\"type\":\"snapshot\"");
         reader.say("{}");
-        assertThat(reader.next()).isEqualTo("4403 Token missing required scope: doc:write");
+        assertThat(reader.next()).startsWith("1007 ");
         Socket forger = joined("bob");
         forger.say(HubMessages.update("n", Map.of("k",
                 new EphemeralStore("carol").set("n", "k", JsonValue.of(1), 0))).toJson());

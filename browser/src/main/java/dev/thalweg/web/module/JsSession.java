@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.dds.Listeners;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
@@ -43,6 +44,7 @@ public final class JsSession {
     private final EphemeralStore presence;
     private final List<JsListener> targets = new ArrayList<>();
     private final JsListeners listeners = new JsListeners();
+    private final Listeners<Boolean> readOnlyListeners = new Listeners<>();
     private final PendingPromises pending = new PendingPromises();
     private final OpenDocument<?> document;
     private final String name;
@@ -123,6 +125,11 @@ public final class JsSession {
         @Override
         public void stateChanged(SyncSession.State state) {
             dispatch(Plain.event("state").put("state", label(state)).build());
+        }
+
+        @Override
+        public void readOnlyChanged(boolean readOnly) {
+            readOnlyListeners.tell(readOnly);
         }
 
         @Override
@@ -236,7 +243,7 @@ public final class JsSession {
     }
 
     boolean refusesEdits() {
-        return session.state() != SyncSession.State.CLOSED && !session.allowsEdits();
+        return session.state() != SyncSession.State.CLOSED && !document.allowsEdits();
     }
 
     /** Throws an exception if the token of this session does not allow edits, so that the server would reject them. */
@@ -324,6 +331,18 @@ public final class JsSession {
     @JSProperty
     public boolean isDirty() {
         return document.isDirty();
+    }
+
+    @JSExport
+    @JSProperty
+    public boolean isReadOnly() {
+        return !document.allowsEdits();
+    }
+
+    /** Adds a listener, and returns a function that removes it. */
+    @JSExport
+    public JSObject onReadOnlyChanged(JSObject listener) {
+        return JsListeners.unsubscribe(readOnlyListeners.add(JsListeners.ofFlag(listener)));
     }
 
     /** Returns the texts that the store keeps because they can never be sent as edits. */

@@ -11,6 +11,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.RetryPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,10 @@ final class SessionConnection {
     /* The token that the server rejected last, and whether the current one was requested to replace a rejected one. */
     private @Nullable String rejectedToken;
     private boolean renewed;
-    private boolean readOnly;
+    /* New tokens in a row that the server has refused with 4403. */
+    private int forbidden;
+    /* Servers of earlier releases accept no presence from readers. */
+    private boolean presenceRefused;
     private boolean binary = true;
 
     /** What a connection needs from its session. */
@@ -105,7 +109,7 @@ final class SessionConnection {
 
     /** Returns whether the server accepts presence, as far as that is known. */
     boolean allowsPresence() {
-        return !readOnly && tokens.allowEdits();
+        return !presenceRefused;
     }
 
     /** Sends a message if there is a connection. */
@@ -117,7 +121,8 @@ final class SessionConnection {
 
     void start() {
         // The new token may permit more.
-        readOnly = false;
+        presenceRefused = false;
+        forbidden = 0;
         connect();
     }
 
@@ -159,11 +164,12 @@ final class SessionConnection {
                 if (number != connections) {
                     return;
                 }
-                if (session.hasOpened() || failure.retryable()) {
+                Failure result = session.hasOpened() ? RetryPolicy.withoutToken(failure) : failure;
+                if (result.retryable()) {
                     reconnect(failure);
                     session.failed(failure);
                 } else {
-                    session.closed(failure);
+                    session.closed(result);
                 }
             }
         });
@@ -222,6 +228,7 @@ final class SessionConnection {
         public void joined() {
             joinedAt = platform.timers().now();
             rejectedToken = null;
+            forbidden = 0;
             session.joined();
         }
 
@@ -258,11 +265,15 @@ final class SessionConnection {
         @Override
         public void tokenExpiring() {
             int number = connections;
+            boolean writes = tokens.allowEdits();
             tokens.get(token, new Outcome<>() {
                 @Override
                 public void succeeded(String renewal) {
                     SessionSocket open = socket;
-                    if (open != null && number == connections) {
+                    if (number == connections && writes != tokens.allowEdits()) {
+                        // A connection keeps the permissions with which it was opened.
+                        connect();
+                    } else if (open != null && number == connections) {
                         token = renewal;
                         open.send(HubMessages.renewingJoin(renewal, kind));
                     }
@@ -291,8 +302,9 @@ final class SessionConnection {
                 session.closed(Failure.permanent(409, reason));
                 return;
             }
-            if (renewed && (code == SyncSession.PERMANENT
-                    || !session.hasOpened() && refused && code == SyncSession.READ_ONLY)) {
+            boolean noAccess = renewed && refused && code == SyncSession.READ_ONLY;
+            if (renewed && code == SyncSession.PERMANENT
+                    || noAccess && (!session.hasOpened() || ++forbidden >= RetryPolicy.MAX_TOKENS)) {
                 session.closed(Failure.permanent(code == SyncSession.PERMANENT ? 401 : 403, reason));
                 return;
             }
@@ -304,10 +316,12 @@ final class SessionConnection {
                 connect();
                 return;
             }
-            readOnly |= wasJoined && code == SyncSession.READ_ONLY;
+            presenceRefused |= wasJoined && code == SyncSession.READ_ONLY;
             // Over HTTP, the size of requests adapts to limits.
             binary &= code != TOO_LARGE;
-            Failure failure = Failure.temporary(0, "the connection was lost: " + code + " " + reason);
+            // Tokens from the second in which the user's earlier ones were revoked count as revoked, too.
+            Failure failure = new Failure(0, "the connection was lost: " + code + " " + reason, true,
+                    noAccess ? 1_000 : 0);
             reconnect(failure);
             session.failed(failure);
         }

@@ -18,6 +18,7 @@ final class SessionTokens {
     private final Source source;
     private @Nullable String last;
     private boolean writes = true;
+    private Runnable changed = () -> {};
 
     /** A source of tokens. */
     private interface Source {
@@ -65,7 +66,7 @@ final class SessionTokens {
         source.token(rejected, Outcome.then(outcome, token -> {
             if (!token.equals(last)) {
                 last = token;
-                writes = allowsEdits(token);
+                allow(allowsEdits(token));
             }
             outcome.succeeded(token);
         }));
@@ -74,7 +75,19 @@ final class SessionTokens {
     /** Records what the server has said about a token. */
     void permits(String token, boolean edits) {
         if (token.equals(last)) {
-            writes = edits && allowsEdits(token);
+            allow(edits && allowsEdits(token));
+        }
+    }
+
+    /** Sets what is called after {@link #allowEdits} has changed. */
+    void onChange(Runnable listener) {
+        changed = listener;
+    }
+
+    private void allow(boolean edits) {
+        if (writes != edits) {
+            writes = edits;
+            changed.run();
         }
     }
 

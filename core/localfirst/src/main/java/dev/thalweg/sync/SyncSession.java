@@ -44,7 +44,7 @@ public final class SyncSession<C> {
     public static final int TOKEN_REJECTED = 4401;
     /** The WebSocket close code for an error that neither waiting nor another token resolves, such as a wrong key. */
     public static final int PERMANENT = 4400;
-    /** The WebSocket close code for a client that sent presence although its token permits only reading. */
+    /** The WebSocket close code for a token that does not permit the request, or that was revoked. */
     public static final int READ_ONLY = 4403;
     /**
      * The close code for a token that permits only reading.
@@ -125,6 +125,12 @@ public final class SyncSession<C> {
 
         /** The state has changed. */
         default void stateChanged(State state) {}
+
+        /**
+         * The result of {@link SyncSession#allowsEdits} has changed. Edits that could not be sent stay in the document,
+         * and are sent if the user may write again.
+         */
+        default void readOnlyChanged(boolean readOnly) {}
     }
 
     /**
@@ -196,6 +202,11 @@ public final class SyncSession<C> {
                 changes -> notifyListener(() -> listener.changed(changes)));
         client.pipelineIf(transport::carries);
         client.pushOnlyIf(tokens::allowEdits);
+        // Later, because a listener may stop the session, which is in the middle of connecting.
+        tokens.onChange(() -> {
+            boolean readOnly = !tokens.allowEdits();
+            platform.timers().schedule(0, () -> listener.readOnlyChanged(readOnly));
+        });
         client.onProgress(this::progressed);
         connection = new SessionConnection(platform, web, document, tokens, transport, new Connected());
         retries = new RetryTimer(platform);
@@ -490,7 +501,8 @@ public final class SyncSession<C> {
 
         @Override
         public int delivered() {
-            return client.deliveredEvents();
+            // Edits that cannot be sent must not hold back presence.
+            return tokens.allowEdits() ? client.deliveredEvents() : document.size();
         }
 
         @Override

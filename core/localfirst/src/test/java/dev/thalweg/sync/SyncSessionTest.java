@@ -74,6 +74,7 @@ class SyncSessionTest {
         final SyncSession<TextChange> session;
         final List<Failure> failures = new ArrayList<>();
         final List<SyncSession.State> states = new ArrayList<>();
+        final List<Boolean> readOnly = new ArrayList<>();
         @Nullable
         Runnable onChange;
 
@@ -116,6 +117,11 @@ class SyncSessionTest {
 
         @Override
         public void synced() {}
+
+        @Override
+        public void readOnlyChanged(boolean value) {
+            readOnly.add(value);
+        }
 
         @Override
         public void failed(Failure failure) {
@@ -268,6 +274,7 @@ class SyncSessionTest {
         service.pass(1_000);
         assertThat(vic.text.text()).contains("first, second");
         assertThat(ada.text.text()).isEqualTo("first, second");
+        assertThat(ada.presence.getAll("cursors")).containsKey("vic");
         assertThat(vic.whenSynced().isDone()).isFalse();
         service.pass(1_000);
         assertOnline(vic);
@@ -282,6 +289,37 @@ class SyncSessionTest {
         RecordedOutcome<SyncClient.SyncReport> synced = vic.whenSynced();
         service.pass(1_000);
         assertThat(synced.requireFailure().code()).isEqualTo(403);
+    }
+
+    @Test
+    void aNewTokenChangesTheRightsAndPendingEditsFollow() {
+        TestClient ada = client("ada").start();
+        TestClient vic = client("vic");
+        vic.tokens.seconds = 3;
+        vic.tokens.scopes = List.of(Scopes.READ);
+        vic.start().write("x");
+        service.pass(1_000);
+        vic.tokens.scopes = Scopes.ALL;
+        vic.session.stop();
+        vic.start();
+        service.pass(1_000);
+        assertThat(vic.readOnly).containsExactly(true, false);
+        assertThat(ada.text.text()).isEqualTo("x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403, 404})
+    void closesWhenTheProviderRefusesTheUser(int status) {
+        TestClient ada = client("ada");
+        ada.tokens.seconds = 3;
+        ada.start().session.stop();
+        service.pass(5_000);
+        ada.tokens.failures.add(Failure.permanent(status, "not a member"));
+        ada.write("x");
+        RecordedOutcome<SyncClient.SyncReport> synced = ada.whenSynced();
+        ada.start();
+        assertThat(synced.requireFailure()).isEqualTo(Failure.permanent(403, "no access: not a member"));
+        assertThat(ada.session.state()).isEqualTo(SyncSession.State.CLOSED);
     }
 
     @Test

@@ -22,6 +22,9 @@ public final class OpenDocument<C> {
     private final @Nullable StoredDocument<C> stored;
     private final Listener<C> listener;
     private final Link link;
+    /* What the store remembers, until the link knows better. */
+    private boolean storedReadOnly;
+    private boolean reportedReadOnly;
 
     /**
      * Receives what happens in the link and in the store.
@@ -43,6 +46,8 @@ public final class OpenDocument<C> {
         this.replica = replica;
         this.stored = stored;
         this.listener = listener;
+        storedReadOnly = stored != null && stored.isReadOnly();
+        reportedReadOnly = storedReadOnly;
         link = transport.link(replica, presence, new LinkEvents());
     }
 
@@ -61,6 +66,22 @@ public final class OpenDocument<C> {
     /** Returns whether the document can be used before the link has fetched it. */
     public boolean isAvailable() {
         return stored != null && stored.isAvailable();
+    }
+
+    /** Returns whether the user may edit. Before the first exchange, that is the last value that the store has. */
+    public boolean allowsEdits() {
+        return !storedReadOnly && link.allowsEdits();
+    }
+
+    private void reportRights() {
+        boolean readOnly = !allowsEdits();
+        if (readOnly != reportedReadOnly) {
+            reportedReadOnly = readOnly;
+            if (stored != null) {
+                stored.setReadOnly(readOnly);
+            }
+            listener.readOnlyChanged(readOnly);
+        }
     }
 
     /** Returns whether there are edits that the other end of the link may lack. */
@@ -112,8 +133,18 @@ public final class OpenDocument<C> {
                 if (stored != null) {
                     stored.exchanged();
                 }
-                listener.synced();
+                storedReadOnly = false;
+                try {
+                    reportRights();
+                } finally {
+                    listener.synced();
+                }
             });
+        }
+
+        @Override
+        public void readOnlyChanged(boolean readOnly) {
+            reportRights();
         }
 
         @Override

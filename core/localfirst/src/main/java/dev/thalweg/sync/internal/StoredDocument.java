@@ -186,6 +186,17 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         return isDirty() ? failing : null;
     }
 
+    /** Returns whether the user could only read at the last contact with the service. */
+    boolean isReadOnly() {
+        return state.readOnly;
+    }
+
+    void setReadOnly(boolean readOnly) {
+        state.readOnly = readOnly;
+        stateChanged = true;
+        timers.schedule(0, rounds::run);
+    }
+
     /** Returns the contents that can never be sent as edits, oldest first. */
     public List<String> unsentTexts() {
         return unsent.all();
@@ -443,6 +454,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         state.generation = read.generation;
         state.status = read.status;
         state.unsent = read.unsent;
+        state.readOnly = link == null ? read.readOnly : state.readOnly;
         state.reported = Math.max(state.reported, read.reported);
         return true;
     }

@@ -22,6 +22,8 @@ public final class StoredState {
     public boolean unsent;
     /** The number of edits that cannot be applied and have been reported. */
     public int reported;
+    /** Whether the user could only read at the last contact with the service. */
+    public boolean readOnly;
 
     /**
      * Checks that the document may be synchronized with a service: its address or its id is the recorded one, or none
@@ -49,7 +51,7 @@ public final class StoredState {
     JsonObject toJson(String log) {
         return JsonObject.builder().put("log", log).put("address", address).put("service", service)
                 .put("generation", generation).put("status", status).put("unsent", unsent).put("reported", reported)
-                .build();
+                .put("readOnly", readOnly).build();
     }
 
     static StoredState read(JsonObject json) throws ProtocolException {
@@ -60,6 +62,7 @@ public final class StoredState {
         state.status = json.integer("status", 0, Integer.MAX_VALUE);
         state.unsent = json.optionalBool("unsent", true);
         state.reported = json.integer("reported", 0, Integer.MAX_VALUE);
+        state.readOnly = json.optionalBool("readOnly", false);
         return state;
     }
 }

@@ -44,7 +44,6 @@ public final class SyncSocket {
     private @Nullable TokenLifetime lifetime;
     private boolean joining;
     private boolean closed;
-    private boolean writes;
     private @Nullable SyncHeartbeat heartbeat;
     private @Nullable SyncSubscription subscription;
     private boolean slow;
@@ -125,8 +124,6 @@ public final class SyncSocket {
             peer.send(HubConnection.PONG);
         } else if (lifetime != null && lifetime.renewing() && renew(lifetime, text)) {
             // It was the response to the request for a new token.
-        } else if (!writes) {
-            peer.close((short) SyncSession.READ_ONLY, "Token missing required scope: " + Scopes.WRITE);
         } else if (tenant != null && context.budgets().rates().take(tenant, 1) > 0) {
             peer.close(TRY_AGAIN_LATER, context.budgets().rates().reason(tenant));
         } else if (subscription != null) {
@@ -173,7 +170,6 @@ public final class SyncSocket {
         }
         tenant = claims.tenantId();
         connection.authenticated();
-        writes = claims.allows(Scopes.WRITE);
         lifetime = new TokenLifetime(peer.loop(), context.clock(), claims, seconds -> {
             if (renews) {
                 peer.send(HubMessages.tokenExpiring(seconds).toJson());
@@ -183,7 +179,7 @@ public final class SyncSocket {
             peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
             end();
         });
-        SyncSubscription joined = host.connect(key, wanted.withWrites(writes), new HubConnection.Client() {
+        SyncSubscription joined = host.connect(key, wanted.withWrites(claims.allows(Scopes.WRITE)), new HubConnection.Client() {
             @Override
             public void told(String text) {
                 Frame frame = SharedFrames.of(text);
