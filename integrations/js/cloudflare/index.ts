@@ -25,8 +25,8 @@ export interface Service<Env> {
     readonly deleteDocument: (env: Env, tenant: string, name: string) => Promise<boolean>;
 }
 
-/** An isolate has 128 MB, and loading a document or writing its snapshot takes more than the document itself. */
-const MAX_MEMORY = 48 * 1024 * 1024;
+/** An isolate has 128 MB. A text takes about 1.5 times its estimate, and more while its snapshot is written. */
+const MAX_MEMORY = 40 * 1024 * 1024;
 
 /** The Worker itself only checks tokens. */
 const NO_STORE: Store = {

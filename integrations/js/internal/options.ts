@@ -7,7 +7,7 @@ export interface HubOptions {
     tenants: Readonly<Record<string, string | readonly string[] | undefined>>;
     /**
      * The estimated memory in bytes from which on documents accept no more edits. On Cloudflare this is the limit for one
-     * document (default: 48 MiB), on Deno for all documents in use (default: 256 MiB).
+     * document (default: 40 MiB), on Deno for all documents in use (default: 256 MiB).
      */
     maxMemory?: number;
 }

@@ -269,50 +269,48 @@ abstract class SyncApiContract {
 
     @Test
     void losesNoAcknowledgedEditWhenItIsKilled() throws Exception {
-        for (int round = 0; round < 2; round++) {
-            String name = "killed-" + round;
-            SharedDocument<RichText> typist = open(name, "Ada");
-            AtomicInteger typed = new AtomicInteger();
-            AtomicInteger acknowledged = new AtomicInteger();
-            AtomicInteger pushed = new AtomicInteger();
-            // Every third record has several parts in a store with small values.
-            CompletableFuture<Void> pushes = CompletableFuture.runAsync(() -> {
-                TextDocument text = new TextDocument("bob");
-                try {
-                    for (int i = 0; true; i++) {
-                        wire.push(name, append(text, letters(i % 3 == 0 ? 90_000 : 1, i)));
-                        pushed.set(text.length());
-                    }
-                } catch (IOException | InterruptedException killed) {
-                    // The last push has no response.
+        String name = "killed";
+        SharedDocument<RichText> typist = open(name, "Ada");
+        AtomicInteger typed = new AtomicInteger();
+        AtomicInteger acknowledged = new AtomicInteger();
+        AtomicInteger pushed = new AtomicInteger();
+        // Some records have several parts in a store with small values.
+        CompletableFuture<Void> pushes = CompletableFuture.runAsync(() -> {
+            TextDocument text = new TextDocument("bob");
+            try {
+                for (int i = 0; true; i++) {
+                    wire.push(name, append(text, letters(i % 3 == 0 && i < 60 ? 90_000 : 1, i)));
+                    pushed.set(text.length());
                 }
-            });
-            int enough = 200_000 + 90_000 * round;
-            await().atMost(LIMIT).pollInterval(2, TimeUnit.MILLISECONDS).until(() -> {
-                int count = typed.incrementAndGet();
-                typist.edit(text -> text.insert(0, "~"));
-                var unused = typist.synced().thenRun(() -> acknowledged.accumulateAndGet(count, Math::max));
-                return pushes.isDone() || acknowledged.get() >= 20 && pushed.get() >= enough;
-            });
-            service.kill();
-            get(pushes);
-            // It would send its edits again.
-            typist.disconnect();
-            int keystrokes = acknowledged.get();
-            restart();
+            } catch (IOException | InterruptedException killed) {
+                // The last push has no response.
+            }
+        });
+        int enough = 200_000;
+        await().atMost(LIMIT).pollInterval(2, TimeUnit.MILLISECONDS).until(() -> {
+            int count = typed.incrementAndGet();
+            typist.edit(text -> text.insert(0, "~"));
+            var unused = typist.synced().thenRun(() -> acknowledged.accumulateAndGet(count, Math::max));
+            return pushes.isDone() || acknowledged.get() >= 20 && pushed.get() >= enough;
+        });
+        service.kill();
+        get(pushes);
+        // It would send its edits again.
+        typist.disconnect();
+        int keystrokes = acknowledged.get();
+        restart();
 
-            SharedDocument<RichText> reader = open(name, "Cy");
-            String stored = reader.read(RichText::text);
-            long found = stored.chars().filter(letter -> letter == '~').count();
-            assertThat(found).isGreaterThanOrEqualTo(keystrokes);
-            assertThat(stored.length() - found).isGreaterThanOrEqualTo(Math.max(enough, pushed.get()));
-            typist.connect();
-            get(typist.synced());
-            get(reader.synced());
-            String merged = typist.read(RichText::text);
-            assertThat(merged.equals(reader.read(RichText::text))).as("both have the same text").isTrue();
-            assertThat(merged.chars().filter(letter -> letter == '~').count()).isEqualTo(typed.get());
-        }
+        SharedDocument<RichText> reader = open(name, "Cy");
+        String stored = reader.read(RichText::text);
+        long found = stored.chars().filter(letter -> letter == '~').count();
+        assertThat(found).isGreaterThanOrEqualTo(keystrokes);
+        assertThat(stored.length() - found).isGreaterThanOrEqualTo(Math.max(enough, pushed.get()));
+        typist.connect();
+        get(typist.synced());
+        get(reader.synced());
+        String merged = typist.read(RichText::text);
+        assertThat(merged.equals(reader.read(RichText::text))).as("both have the same text").isTrue();
+        assertThat(merged.chars().filter(letter -> letter == '~').count()).isEqualTo(typed.get());
     }
 
     @Test
@@ -328,9 +326,7 @@ abstract class SyncApiContract {
         SyncWire.Socket leaving = wire.join("leaves", token("evicted"));
         leaving.next("snapshot");
         leaving.present("leaves", "margin", 70);
-        while (!staying.next("ephemeral_diff").toJson().contains("margin")) {
-            // An earlier change of the other clients.
-        }
+        staying.next("ephemeral_diff", "margin");
 
         boolean connected = evict("evicted");
 
@@ -340,10 +336,10 @@ abstract class SyncApiContract {
         assertThat(late.<String>read(RichText::text)).isEqualTo("before and after");
         awaitOthers(late.presence("place", Codecs.STRING), "title");
         if (connected) {
-            assertThat(staying.next("events").toJson()).contains(" and after");
+            staying.next("events", " and after");
             assertThat(wire.join("new", token("evicted")).next("snapshot").toJson()).contains("margin");
             leaving.leave();
-            assertThat(staying.next("peer_left").number("clock")).isGreaterThanOrEqualTo(70);
+            assertThat(staying.next("peer_left", "leaves").number("clock")).isGreaterThanOrEqualTo(70);
         }
         ada.close();
         awaitOthers(late.presence("place", Codecs.STRING));

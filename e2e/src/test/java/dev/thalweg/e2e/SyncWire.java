@@ -139,6 +139,12 @@ final class SyncWire implements AutoCloseable {
             }
         }
 
+        /** Returns the next message of a type that contains a text. */
+        JsonObject next(String type, String part) throws InterruptedException {
+            JsonObject message = next(type);
+            return message.toJson().contains(part) ? message : next(type, part);
+        }
+
         /** Returns whether a message of a type has arrived and was not read. */
         boolean has(String type) {
             return messages.stream().anyMatch(message -> JsonValue.of(type).equals(message.get("type")));
