@@ -44,9 +44,17 @@ final class Grants {
     static Connected connected(Newcomer newcomer, Member member, List<Connected.Member> others,
             @Nullable String lastMessage, ServiceConfiguration configuration, double now) throws ProtocolException {
         boolean reads = member.client().mode() == ConnectionMode.READ;
-        List<SequencedMessage> messages = lastMessage == null || !reads && lastMessage.length() > SHORT
-                ? List.of()
-                : List.of(SequencedMessage.read(new JsonReader(lastMessage, JsonLimits.DEFAULT)));
+        List<SequencedMessage> messages = List.of();
+        if (lastMessage != null && (reads || lastMessage.length() <= SHORT)) {
+            try {
+                messages = List.of(SequencedMessage.read(new JsonReader(lastMessage, JsonLimits.DEFAULT)));
+            } catch (ProtocolException e) {
+                // A writer can do without it.
+                if (reads) {
+                    throw e;
+                }
+            }
+        }
         return new Connected(member.clientId(), newcomer.claims(), member.client().mode(),
                 configuration.maxMessageSize(),
                 configuration, others, messages, List.of(),
