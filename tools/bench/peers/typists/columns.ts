@@ -24,6 +24,8 @@ const thalwegService = (port: string, folder: string) => [
   "--host", "127.0.0.1", "--port", port, "--metrics", "off", "--data", folder,
 ];
 
+const sample = (name: string) => (port: string, folder: string) => [repository(`samples/${name}/run`), port, folder];
+
 export const COLUMNS: Record<string, Column> = {
   hocuspocus: {
     title: "Hocuspocus 4.8",
@@ -32,4 +34,6 @@ export const COLUMNS: Record<string, Column> = {
   },
   text: { title: "local-first text", command: thalwegService, client: thalwegText },
   map: { title: "service document (map)", command: thalwegService, client: thalwegMap },
+  cloudflare: { title: "text on workerd", command: sample("cloudflare"), client: thalwegText },
+  deno: { title: "text on Deno", command: sample("deno"), client: thalwegText },
 };

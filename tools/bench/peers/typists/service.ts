@@ -9,7 +9,7 @@ import type { Column } from "./columns.ts";
 import { repository } from "./settings.ts";
 
 const MICROS_PER_TICK = 10_000;
-const START_MILLIS = 120_000;
+const START_MILLIS = 300_000;
 
 export interface Service {
   readonly port: number;

@@ -4,7 +4,7 @@ import { parseArgs } from "node:util";
 
 const { values } = parseArgs({
   options: {
-    columns: { type: "string", default: "hocuspocus,text,map" },
+    columns: { type: "string", default: "hocuspocus,text,map,cloudflare,deno" },
     documents: { type: "string", default: "20" },
     "warm-up": { type: "string", default: "15" },
     seconds: { type: "string", default: "10" },

@@ -17,7 +17,7 @@ import picocli.CommandLine.Unmatched;
 @Command(name = "typists", mixinStandardHelpOptions = true, description = {
     "The same typists on Hocuspocus and on Thalweg, each with its own JavaScript client. Needs Linux; takes about five minutes.",
     "",
-    "  --columns A,B       names in columns.ts, such as hocuspocus,text,map",
+    "  --columns A,B       names in columns.ts, such as hocuspocus,text,map,cloudflare,deno",
     "  --documents N       documents of the usual load, with three typists each",
     "  --warm-up S         seconds before the measurement",
     "  --seconds S         seconds of the measurement",
