@@ -1,5 +1,6 @@
 package dev.thalweg.sync;
 
+import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.internal.PrefixVector;
@@ -11,6 +12,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the digests with which two replicas find out whether they have the same events under the same ids.
@@ -27,7 +29,7 @@ final class EventDigest {
     private final PrefixVector hashed = new PrefixVector(Map.of(), 0);
     private int total;
 
-    /** @param document of any kind except signed */
+    /** @param document of any kind; a signed one has no digests */
     EventDigest(SyncDocument<?> document) {
         this.document = document;
     }
@@ -52,6 +54,31 @@ final class EventDigest {
                 return digest;
             }
         }
+    }
+
+    /**
+     * Returns the version vector from which events must be pulled again to compare them, or null if there is no need.
+     * Signed documents detect duplicate histories by themselves.
+     *
+     * @param json the response to a pull with {@code known}
+     * @param compared whether the events were already compared with a hub without digests
+     */
+    @Nullable
+    Map<String, Integer> compareFrom(Map<String, Integer> known, JsonObject json, PullReply reply, boolean compared) {
+        if (document.kind() == DocumentKind.SIGNED) {
+            return null;
+        }
+        Map<String, Integer> common = VersionVectors.common(known, reply.state().versions());
+        if (json.get("digest") instanceof JsonNumber expected) {
+            return expected.value() == of(common) ? null : Map.of();
+        }
+        if (compared || common.isEmpty()) {
+            return null;
+        }
+        // Pulling everything at each start would be too expensive.
+        common.remove(document.agent());
+        common.replaceAll((agent, events) -> events - 1);
+        return common;
     }
 
     private static int sum(List<EventRun> runs) {

@@ -55,12 +55,6 @@ public final class SyncClient<C> {
     private static final Failure NO_PROGRESS = Failure.temporary(0,
             "the service has more events but does not send them");
     private static final int TOO_LARGE = 413;
-    /*
-     * The size of one push in characters. The first ones are so small that a lost request is noticed within a minute.
-     */
-    private static final double FIRST_PUSH = 128 * 1024;
-    private static final double LARGEST_PUSH = 1024 * 1024;
-    private static final double SMALLEST_PUSH = 8 * 1024;
 
     private final SyncDocument<C> document;
     private final SyncTransport hub;
@@ -70,6 +64,7 @@ public final class SyncClient<C> {
     private final List<Outcome<SyncReport>> waiting = new ArrayList<>();
     private boolean waitingPull;
     private final EventDigest digest;
+    private final PushBatches batches;
     /* The events that the hub had at the last contact. */
     private PrefixVector hubVersion = new PrefixVector(Map.of(), 0);
     /* These events, and those of the pushes that have no response yet. */
@@ -87,11 +82,8 @@ public final class SyncClient<C> {
     private Function<String, @Nullable Failure> serviceCheck = id -> null;
     private @Nullable String service;
     private Runnable progress = () -> {};
-    private IntSupplier sendable = () -> Integer.MAX_VALUE;
     private BooleanSupplier writable = () -> true;
     private Predicate<List<EventRun>> pipelined = events -> false;
-    private double pushSize = FIRST_PUSH;
-    private double largestPush = LARGEST_PUSH;
     private int pullSize;
     private boolean rejected;
 
@@ -130,6 +122,7 @@ public final class SyncClient<C> {
         this.limits = limits;
         this.changes = changes;
         digest = new EventDigest(document);
+        batches = new PushBatches(document, limits.maxPush());
         pullSize = limits.maxPull();
     }
 
@@ -141,7 +134,7 @@ public final class SyncClient<C> {
      *               document; call {@link #push} when it has increased
      */
     public void pushUpTo(IntSupplier events) {
-        sendable = events;
+        batches.upTo(events);
     }
 
     /**
@@ -364,27 +357,6 @@ public final class SyncClient<C> {
     }
 
     /**
-     * Returns the version vector from which events must be pulled again to compare them, or null if there is no need.
-     * Signed documents detect duplicate histories by themselves.
-     */
-    private @Nullable Map<String, Integer> compareFrom(Map<String, Integer> known, JsonObject json, PullReply reply) {
-        if (document.kind() == DocumentKind.SIGNED) {
-            return null;
-        }
-        Map<String, Integer> common = VersionVectors.common(known, reply.state().versions());
-        if (json.get("digest") instanceof JsonNumber expected) {
-            return expected.value() == digest.of(common) ? null : Map.of();
-        }
-        if (compared || common.isEmpty()) {
-            return null;
-        }
-        // Pulling everything at each start would be too expensive.
-        common.remove(document.agent());
-        common.replaceAll((agent, events) -> events - 1);
-        return common;
-    }
-
-    /**
      * Pulls until there are no more events, then pushes until the hub lacks none. Responses after a stop are ignored.
      */
     private final class Exchange {
@@ -438,7 +410,7 @@ public final class SyncClient<C> {
             comparing = from != null;
             service = first ? null : service;
             request(first ? request.with("compare", JsonValue.of(true)) : request, (json, reply, listeners) -> {
-                Map<String, Integer> again = first ? compareFrom(known, json, reply) : null;
+                Map<String, Integer> again = first ? digest.compareFrom(known, json, reply, compared) : null;
                 if (again != null) {
                     pullFully(since, false, again);
                 } else if (!receive(reply, listeners)) {
@@ -550,7 +522,7 @@ public final class SyncClient<C> {
             if (current != this) {
                 return;
             }
-            List<EventRun> events = upToDate ? fresh() : List.of();
+            List<EventRun> events = upToDate ? batches.next(sentVersion) : List.of();
             boolean ready = !events.isEmpty() && writable.getAsBoolean();
             boolean overlaps = ready && pipelined.test(events);
             if (pushes > 0 && !(pipelining && overlaps)) {
@@ -603,7 +575,7 @@ public final class SyncClient<C> {
         }
 
         private void pushed(List<EventRun> sent, PushReply reply) {
-            pushSize = Math.min(largestPush, 2 * pushSize);
+            batches.succeeded();
             if (!reply.refused().isEmpty()) {
                 acknowledge(sent);
                 rejected = true;
@@ -627,28 +599,13 @@ public final class SyncClient<C> {
 
         private void notPushed(List<EventRun> sent, Failure failure) {
             if (failure.code() == TOO_LARGE && VersionVectors.count(sent) > 1) {
-                // The limit may be that of a proxy, which is unknown.
-                largestPush = Math.max(1, MessageSize.size(sent) / 2);
-                pushSize = largestPush;
+                batches.tooLarge(sent);
                 push();
                 return;
             }
-            pushSize = Math.max(Math.min(SMALLEST_PUSH, pushSize), pushSize / 2);
+            batches.failed();
             rejected = !failure.retryable() && failure.code() != SyncSession.DELETED || failure.code() == TOO_LARGE;
             failed(failure);
         }
-    }
-
-    private List<EventRun> fresh() {
-        Map<String, Integer> known = sentVersion;
-        int limit = limits.maxPush();
-        int allowed = sendable.getAsInt();
-        if (allowed < document.size()) {
-            // Events are returned in the order of their arrival, so the withheld ones are the last.
-            int withheld = VersionVectors.countMissing(document.eventsFrom(allowed), known);
-            int enough = (int) Math.min(Integer.MAX_VALUE, 1.0 + limit + withheld);
-            limit = Math.min(limit, VersionVectors.count(document.eventsSince(known, enough)) - withheld);
-        }
-        return limit < 1 ? List.of() : MessageSize.take(count -> document.eventsSince(known, count), limit, pushSize);
     }
 }

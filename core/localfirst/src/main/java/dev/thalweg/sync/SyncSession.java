@@ -4,12 +4,10 @@ import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
-import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
@@ -62,8 +60,7 @@ public final class SyncSession<C> {
     private final Platform platform;
     private final SessionTokens tokens;
     private final SessionPresence presence;
-    private final SessionInbox inbox = new SessionInbox();
-    private final DocumentKind kind;
+    private final SessionInbox inbox;
     private final Listener<C> listener;
     private final SyncClient<C> client;
     private final SessionConnection connection;
@@ -190,14 +187,14 @@ public final class SyncSession<C> {
         this.tokens = tokens;
         this.presence = new SessionPresence(presence, platform.timers(), new PresenceConnection(document));
         this.listener = listener;
-        kind = document.kind();
         if (!presence.peer().equals(document.agent())) {
             throw new IllegalArgumentException(
                     "the peer of the presence must be the document's agent " + document.agent() + ", was "
                             + presence.peer());
         }
         String web = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
-        SocketTransport transport = new SocketTransport(new HttpSyncTransport(platform.http(), web, tokens), kind);
+        SocketTransport transport = new SocketTransport(new HttpSyncTransport(platform.http(), web, tokens),
+                document.kind());
         client = new SyncClient<>(document, transport, limits,
                 changes -> notifyListener(() -> listener.changed(changes)));
         client.pipelineIf(transport::carries);
@@ -208,6 +205,12 @@ public final class SyncSession<C> {
             platform.timers().schedule(0, () -> listener.readOnlyChanged(readOnly));
         });
         client.onProgress(this::progressed);
+        inbox = new SessionInbox(client, document.kind(), this.presence,
+                changes -> notifyListener(() -> listener.present(changes)), failure -> {
+                    report(failure);
+                    // Requests the events again that the message may have had.
+                    sync();
+                });
         connection = new SessionConnection(platform, web, document, tokens, transport, new Connected());
         retries = new RetryTimer(platform);
     }
@@ -521,9 +524,6 @@ public final class SyncSession<C> {
 
     /** Receives the events of the WebSocket. */
     private final class Connected implements SessionConnection.Session {
-        /* The number of connections that have ended. Their delayed messages are ignored. */
-        private int ended;
-
         @Override
         public boolean hasOpened() {
             return opened;
@@ -542,27 +542,12 @@ public final class SyncSession<C> {
 
         @Override
         public boolean received(JsonValue message) {
-            return receive(() -> merge(message));
+            return inbox.add(message);
         }
 
         @Override
         public boolean received(List<EventRun> events) {
-            return receive(() -> client.merge(kind, events));
-        }
-
-        private boolean receive(Merge merge) {
-            int number = ended;
-            return inbox.add(() -> client.whenMerging(() -> {
-                try {
-                    if (number == ended) {
-                        merge.run();
-                    }
-                } catch (ProtocolException e) {
-                    // Requests the events again that the message may have had.
-                    report(Failure.temporary(0, "a message of the service cannot be applied: " + e.getMessage()));
-                    sync();
-                }
-            }));
+            return inbox.add(events);
         }
 
         @Override
@@ -577,7 +562,6 @@ public final class SyncSession<C> {
 
         @Override
         public void disconnected() {
-            ended++;
             inbox.close();
             presence.disconnected();
         }
@@ -597,23 +581,6 @@ public final class SyncSession<C> {
         @Override
         public void closed(Failure failure) {
             close(failure);
-        }
-    }
-
-    private interface Merge {
-        void run() throws ProtocolException;
-    }
-
-    private void merge(JsonValue message) throws ProtocolException {
-        switch (HubMessages.read(message)) {
-            case HubMessages.Told.Presence update -> {
-                List<EphemeralChange> changes = HubMessages.isSnapshot(message)
-                        ? presence.replace(update.state()) : presence.merge(update.state());
-                if (!changes.isEmpty()) {
-                    notifyListener(() -> listener.present(changes));
-                }
-            }
-            case HubMessages.Told.Events update -> client.merge(update.kind(), update.runs());
         }
     }
 }
