@@ -174,6 +174,31 @@ export interface RootSchema extends ContainerSchema {
     readonly initialObjects: { readonly root: typeof SharedMap };
 }
 
+/** Options of {@link ThalwegClient.documents}. */
+export interface DocumentsOptions extends WaitOptions {
+    /** {@link DocumentPage.next} of the previous page. */
+    readonly after?: string | undefined;
+    /** The maximum number of documents, from 1 to 1000. The default is 50. */
+    readonly limit?: number | undefined;
+}
+
+/** Some of the documents that a user may open, sorted by id. */
+export interface DocumentPage {
+    readonly documents: readonly ListedDocument[];
+    /** The option `after` for the next page. Missing on the last one. */
+    readonly next?: string;
+}
+
+/** A document that a user may open. It is of neither kind if it was shared before it was created. */
+export interface ListedDocument {
+    readonly id: string;
+    readonly role: "viewer" | "member" | "admin" | "owner";
+    /** Whether a service document has this id. */
+    readonly service: boolean;
+    /** Whether a local-first document has this id. */
+    readonly localFirst: boolean;
+}
+
 /** An earlier version of a document. */
 export interface DocumentVersion {
     readonly id: string;
@@ -211,6 +236,12 @@ export class ThalwegClient {
     open<S extends ContainerSchema>(id: string, schema: S, options?: OpenOptions<S>): Promise<Container<S>>;
     /** Creates a document whose {@link Container.id} the service chooses. */
     create<S extends ContainerSchema>(schema: S, options?: OpenOptions<S>): Promise<Container<S>>;
+    /**
+     * Lists a page of the documents that the user may open, of both kinds. The service must have accounts.
+     *
+     * The promise rejects with status 403 if the token does not permit it.
+     */
+    documents(options?: DocumentsOptions): Promise<DocumentPage>;
     /** Lists earlier versions of a document, latest first, at most 100: the summaries that clients have written. */
     versions(id: string, options?: WaitOptions): Promise<DocumentVersion[]>;
     /**

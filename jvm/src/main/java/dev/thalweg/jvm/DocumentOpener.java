@@ -7,6 +7,8 @@ import dev.thalweg.container.NamedDocuments;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.driver.SocketIoServiceFactory;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -91,6 +93,22 @@ final class DocumentOpener {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.list(MAX_VERSIONS,
                 Outcome.then(outcome, found -> outcome.succeeded(found.stream().map(DocumentVersion::of).toList()))));
+    }
+
+    /** Lists the documents that the user may open. */
+    CompletableFuture<DocumentPage> documents(String after, int limit) {
+        if (settings.service() != null) {
+            throw new IllegalStateException("only a client with a URL can list documents");
+        }
+        SocketIoServiceFactory service = new SocketIoServiceFactory(machine.platform(), settings.endpoint(),
+                settings.tokens());
+        return ask(outcome -> service.documents(after, limit, Outcome.then(outcome, json -> {
+            try {
+                outcome.succeeded(DocumentPage.read(json));
+            } catch (ProtocolException e) {
+                outcome.failed(Failure.permanent(0, "the list of documents cannot be read: " + e.getMessage()));
+            }
+        })));
     }
 
     /** Opens a version of a document, read-only. */

@@ -195,6 +195,29 @@ public final class ThalwegClient implements AutoCloseable {
     }
 
     /**
+     * Lists the first 50 documents that the user may open, of both kinds. The service must have accounts.
+     *
+     * @return fails with a {@link ServiceException}, with the code 403 if the token does not permit it
+     * @throws IllegalStateException if this client has no URL
+     */
+    public CompletableFuture<DocumentPage> documents() {
+        return documents.documents("", 0);
+    }
+
+    /**
+     * Like {@link #documents()}, for any page.
+     *
+     * @param after {@link DocumentPage#next} of the previous page, or null for the first one
+     * @param limit the maximum number of documents, from 1 to 1000
+     */
+    public CompletableFuture<DocumentPage> documents(@Nullable String after, int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("limit must be at least 1, was " + limit);
+        }
+        return documents.documents(after == null ? "" : after, limit);
+    }
+
+    /**
      * Lists earlier versions of a document, latest first, at most 100. The service keeps the summaries that clients
      * write, by default after 100 edits or one minute, and the initial content.
      *

@@ -132,11 +132,10 @@ class OperatorManualTest {
         startLoadBalancer(ports);
         String url = "http://127.0.0.1:" + port;
         createTenantAndOwner();
-        // The other nodes learn of a new tenant within seconds.
+        // The other nodes know a new tenant at once.
         for (int node : ports) {
             try (ThalwegClient client = client(node, login(url))) {
-                await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
-                        .untilAsserted(() -> get(client.open("first", VOTES)));
+                get(client.open("first", VOTES));
             }
         }
 

@@ -11,6 +11,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
@@ -123,6 +124,20 @@ public final class JsClient {
             JsContainer made = created;
             return (made != null && made.container() == container ? made : wrap(container, schema)).recordingEdits();
         }
+    }
+
+    /** Lists a page of the documents that the user may open. */
+    @JSExport
+    public JSPromise<Object> documents(JSObject options) {
+        return JsPromises.<JsonObject>start(options, outcome -> {
+            String after = Js.optionalText(Js.member(options, "after"), "after");
+            JSObject limit = Js.member(options, "limit");
+            int most = Js.missing(limit) ? 0 : Js.integer(limit, "limit");
+            if (most < 1 && !Js.missing(limit)) {
+                throw new IllegalArgumentException("limit must be at least 1, was " + most);
+            }
+            new SocketIoServiceFactory(platform, endpoint(), tokens).documents(after == null ? "" : after, most, outcome);
+        }, page -> Js.out(page));
     }
 
     /** Lists earlier versions of a document, latest first. */

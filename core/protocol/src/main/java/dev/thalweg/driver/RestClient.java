@@ -24,7 +24,9 @@ final class RestClient {
         /** For the ordering service: the token replaces the credentials. */
         ORDERER,
         /** For the storage: the token is the password of the tenant. */
-        STORAGE
+        STORAGE,
+        /** For the accounts of Thalweg's service. */
+        ACCOUNTS
     }
 
     /** Decodes a response body. */
@@ -76,8 +78,8 @@ final class RestClient {
 
     private Map<String, String> headers(Authorization authorization, String token, boolean withBody) {
         Map<String, String> headers = new LinkedHashMap<>();
-        headers.put("Authorization", "Basic " + switch (authorization) {
-            case ORDERER -> token;
+        headers.put("Authorization", (authorization == Authorization.ACCOUNTS ? "Bearer " : "Basic ") + switch (authorization) {
+            case ORDERER, ACCOUNTS -> token;
             case STORAGE -> Base64.encode(Utf8.encode(tenant + ":" + token));
         });
         if (withBody) {

@@ -1,5 +1,6 @@
 package dev.thalweg.driver;
 
+import dev.thalweg.bytes.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -55,6 +56,20 @@ public final class SocketIoServiceFactory implements ServiceFactory {
     @Override
     public DocumentService open(String documentId) {
         return new SocketIoDocumentService(platform, endpoint, options, tokens(documentId), documentId);
+    }
+
+    /**
+     * Requests a page of the documents that the user may open, from a Thalweg service with accounts.
+     *
+     * @param after   the member {@code next} of the previous page, or empty
+     * @param limit   the maximum number of documents, or 0 for the default of the service
+     * @param outcome receives the body of {@code GET /api/accounts/tenants/TENANT/documents}
+     */
+    public void documents(String after, int limit, Outcome<JsonObject> outcome) {
+        new RestClient(platform.http(), endpoint.tenant(), tokens("")).get(Authorization.ACCOUNTS,
+                endpoint.ordererUrl() + "/api/accounts/tenants/" + Percent.encode(endpoint.tenant()) + "/documents?after="
+                        + Percent.encode(after) + (limit == 0 ? "" : "&limit=" + limit),
+                body -> JsonCasts.object(body.value(), "page"), outcome);
     }
 
     private Tokens tokens(String documentId) {

@@ -8,12 +8,16 @@ import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FolderLock;
+import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.PostgresStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteDataSource;
@@ -25,6 +29,9 @@ public final class Storage implements AutoCloseable {
     private interface Opener {
         BlockingJournal open() throws IOException;
     }
+
+    /* Identifies the creation of the index among the advisory locks of a database. */
+    private static final long INDEXING = 0x7468_616c_696e_6478L;
 
     private final ManagedStore documents;
     private final Opener opener;
@@ -95,8 +102,24 @@ public final class Storage implements AutoCloseable {
     /** Opens a database and creates missing tables. */
     public static Storage database(PostgresSettings settings) throws StoreException {
         PostgresDatabase database = PostgresDatabase.open(settings);
-        return new Storage(new PostgresStore(database), () -> SqlJournal.postgresql(database.pool()),
-                database.pool(), database);
+        return new Storage(new PostgresStore(database), () -> {
+            SqlJournal journal = SqlJournal.postgresql(database.pool());
+            indexNames(database.pool());
+            return journal;
+        }, database.pool(), database);
+    }
+
+    /* Pages of local-first documents are sorted by code point, which the index of the journal may not be. */
+    private static void indexNames(DataSource source) {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            if (!AccountTables.exists(connection, "thalweg_stream_order")) {
+                statement.execute("DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
+                        + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
+            }
+        } catch (SQLException e) {
+            System.getLogger(Storage.class.getName()).log(System.Logger.Level.WARNING,
+                    "Lists of documents may be slow, because an index cannot be created: {0}", e.getMessage());
+        }
     }
 
     /** Returns the service documents. */

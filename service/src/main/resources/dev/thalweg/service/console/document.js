@@ -5,8 +5,9 @@ import { difference, liveContents } from "./contents.js";
 import { documentAddress } from "./documents.js";
 import { confirmed, count, dateText, field, form, h } from "./dom.js";
 import { operationsTab } from "./operations.js";
+import { accessSection } from "./tenants.js";
 
-const TABS = { contents: "Contents", operations: "Operations", summaries: "Summaries", clients: "Clients" };
+const TABS = { contents: "Contents", operations: "Operations", summaries: "Summaries", clients: "Clients", access: "Access" };
 
 async function summariesTab(at, address) {
   const { summaries } = await get(`${address}/summaries`, at.signal);
@@ -42,7 +43,7 @@ export async function documentView(at) {
     else at.report(error);
   });
   const content = tab === "clients" ? clients : tab === "contents" ? await liveContents(at, `${address}/contents`)
-    : tab === "summaries" ? await summariesTab(at, address)
+    : tab === "access" ? await accessSection(at, tenant, id) : tab === "summaries" ? await summariesTab(at, address)
       : await operationsTab(at, address, (await get(`${address}/contents`, at.signal)).objects);
 
   const remove = h("button", {

@@ -2,6 +2,7 @@
 import { get, path, request } from "./api.js";
 import { liveContents } from "./contents.js";
 import { confirmed, count, date, field, h, number, table } from "./dom.js";
+import { accessSection } from "./tenants.js";
 
 export const documentAddress = (tenant, id, ...tab) => `#/${path("documents", tenant, id, ...tab)}`;
 
@@ -20,7 +21,8 @@ export async function localFirstView(at) {
   }, "Delete…");
   return [h("section", null,
     h("p", { class: "note trail" }, h("a", { href: "#/documents" }, "Documents"), " / ", h("a", { href: `#/${path("documents", tenant)}` }, tenant)),
-    h("div", { class: "head" }, h("h1", null, id), remove), facts, await liveContents(at, address))];
+    h("div", { class: "head" }, h("h1", null, id), remove), facts, await liveContents(at, address)),
+  h("section", null, h("h2", null, "Access"), await accessSection(at, tenant, id))];
 }
 
 export async function documentsView(at) {

@@ -1,4 +1,4 @@
-/* Tenants with their members, invitations and keys. */
+/* Tenants with their members, invitations and keys, and the members of single documents. */
 import { get, path, post, request } from "./api.js";
 import { confirmed, count, date, field, form, h, number, secret, table } from "./dom.js";
 import { webhooks } from "./webhooks.js";
@@ -49,7 +49,7 @@ function members(at, address, own, all, users) {
         "aria-label": `Role of ${name}`, onchange: (event) => act(() => request("PATCH", `${address}/${path("members", id)}`, { role: event.target.value })),
       }, roleOptions(options).map(([value, text]) => h("option", { value, selected: value === role }, text))) : role) },
       { title: "", plain: true, cell: ({ id, name, role }) => manages(role) && h("button", {
-        type: "button", onclick: () => confirmed(`Remove ${name}?`, "The user keeps the account, but cannot open documents of this tenant any more.", null, "Remove member",
+        type: "button", onclick: () => confirmed(`Remove ${name}?`, "The user keeps the account, but loses all documents of this tenant, also those that are open.", null, "Remove member",
           () => act(() => request("DELETE", `${address}/${path("members", id)}`))),
       }, "Remove") },
     ], all, "The tenant has no members yet."), problem,
@@ -67,6 +67,7 @@ function invitations(at, address, own, all) {
     h("p", { class: "lead" }, "An invitation is a link with which one person joins, with or without an account. It is valid for 7 days."),
     all.length > 0 && table("Open invitations", [
       { title: "Role", cell: ({ role }) => role },
+      { title: "To", cell: ({ document }) => (document === undefined ? "all documents" : h("code", null, document)) },
       { title: "Valid until", cell: ({ expires }) => date(expires) },
       { title: "", plain: true, cell: ({ id }) => h("button", {
         type: "button", onclick: async () => {
@@ -134,4 +135,71 @@ export async function tenantView(at) {
       }, "Delete tenant…"))));
   }
   return sections;
+}
+
+const DOCUMENT_ROLES = [["viewer", "viewer: reads it"], ["member", "member: edits it"]];
+
+/** Shows and changes the access to a document of either kind. */
+export async function accessSection(at, tenant, id) {
+  const { tenants } = await get("console/tenants", at.signal);
+  if (tenants.find((each) => each.id === tenant)?.configured !== false) {
+    return h("p", { class: "lead" }, "This tenant has no members. The server that signs its tokens decides who has access.");
+  }
+  const ofTenant = `accounts/${path("tenants", tenant)}`;
+  const address = `${ofTenant}/${path("documents", id)}`;
+  const [{ members: everywhere }, known] = await Promise.all([get(`${ofTenant}/members`, at.signal),
+    at.session.user.administrator ? get("accounts/users", at.signal) : null]);
+  const lists = h("div");
+  const problem = h("p", { class: "error", role: "alert" });
+  const created = h("div", { "aria-live": "polite" });
+  const member = (user) => `${address}/${path("members", user)}`;
+
+  async function act(action) {
+    problem.textContent = "";
+    try {
+      await action();
+      await draw();
+    } catch (error) {
+      problem.textContent = error.message;
+    }
+  }
+
+  async function draw() {
+    const { members: own, invitations: open, creator } = await get(`${address}/members`, at.signal);
+    lists.replaceChildren(h("div", null,
+      h("p", { class: "lead" }, "The tenant has ", h("a", { href: `#/${path("tenants", tenant)}` }, count(everywhere.length, "member")),
+        ", whose roles apply to all its documents. The users below have a role in this one.", creator && ` ${creator.name} created it.`),
+      table("Members of the document", [
+        { title: "User", cell: ({ name }) => name },
+        { title: "Role", cell: (user) => h("select", {
+          "aria-label": `Role of ${user.name}`, onchange: (event) => act(() => request("PUT", member(user.id), { role: event.target.value })),
+        }, DOCUMENT_ROLES.map(([value, text]) => h("option", { value, selected: value === user.role }, text))) },
+        { title: "", plain: true, cell: (user) => h("button", {
+          type: "button", onclick: () => confirmed(`Remove ${user.name}?`, "The user loses this document at once, unless they are a member of the tenant.", null,
+            "Remove member", () => act(() => request("DELETE", member(user.id)))),
+        }, "Remove") },
+      ], own, "It is not shared with anyone else."),
+      open.length > 0 && table("Open invitations", [
+        { title: "Invited as", cell: ({ role }) => role },
+        { title: "Valid until", cell: ({ expires }) => date(expires) },
+        { title: "", plain: true, cell: (invitation) => h("button", {
+          type: "button", onclick: () => act(() => request("DELETE", `${address}/${path("invitations", invitation.id)}`)),
+        }, "Withdraw") },
+      ], open)));
+  }
+
+  await draw();
+  // Only administrators see all users; the others add those of the tenant, or invite.
+  const candidates = known?.users ?? everywhere;
+  return h("div", null, lists, problem,
+    candidates.length > 0 && form([field("Add a user", { name: "user" }, candidates.map((user) => [user.id, user.email ? `${user.name}, ${user.email}` : user.name])),
+      field("Role", { name: "role", value: "member" }, DOCUMENT_ROLES)], "Share", async ({ user, role }) => {
+      await request("PUT", member(user), { role });
+      await draw();
+    }, { class: "filter" }),
+    form([field("Invite as", { name: "role", value: "member" }, DOCUMENT_ROLES)], "Invite", async ({ role }) => {
+      const { invitation } = await post(`${ofTenant}/invitations`, { role, document: id });
+      created.replaceChildren(secret("Send this link. It is shown only once.", new URL(`#invitation=${invitation}`, location.href).href));
+      await draw();
+    }, { class: "filter" }), created);
 }
