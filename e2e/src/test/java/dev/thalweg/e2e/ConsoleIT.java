@@ -22,6 +22,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.SessionTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
@@ -33,6 +34,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -365,6 +367,37 @@ class ConsoleIT {
             assertThat(row.locator("time")).not().hasAttribute("datetime", since);
             row.getByRole(AriaRole.LINK).click();
             assertThat(page.locator(".facts")).hasText("local-first document");
+        }
+    }
+
+    @Test
+    void sharesOneDocumentAndWithdrawsIt() throws Exception {
+        Page page = console("tenants", new NewContextOptions().setBypassCSP(true));
+        createTenant(page, "surveys", "Surveys");
+        click(page, "Show keys");
+        try (ThalwegClient client = client("surveys", page.locator("[data-secret='Newer key']").textContent())) {
+            set(client.open("weir", TYPE).get(30, TimeUnit.SECONDS), "level", 3);
+        }
+        createUser(page, "Gus", "", "member");
+        page.navigate(address + "console/#/documents/surveys/weir/access");
+        page.getByLabel("Add a user").selectOption("Gus, gus@example.org");
+        click(page, "Share");
+        page.getByLabel("Role of Gus").selectOption("viewer");
+        click(page, "Invite");
+        assertThat(page.locator("[data-secret]")).containsText("#invitation=");
+        Axe.findsNothingSerious(page, "access");
+        page.setViewportSize(390, 844);
+        assertThat((Integer) page.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+
+        SessionTokenProvider gus = SessionTokenProvider.login(address, "gus@example.org", PASSWORD).get(30,
+                TimeUnit.SECONDS);
+        try (ThalwegClient guest = ThalwegClient.at(ServiceEndpoint.at(address, "surveys"), gus)) {
+            SharedDocument<SharedMap> weir = guest.open("weir", TYPE).get(30, TimeUnit.SECONDS);
+            await().atMost(Duration.ofSeconds(60)).until(weir::isReadOnly);
+            click(page, "Remove");
+            click(page, "Remove member");
+            assertThat(page.getByText("It is not shared with anyone else.")).isVisible();
+            await().atMost(Duration.ofSeconds(60)).until(weir.closed()::isDone);
         }
     }
 

@@ -100,7 +100,7 @@ final class DocumentOpener {
         if (settings.service() != null) {
             throw new IllegalStateException("only a client with a URL can list documents");
         }
-        SocketIoServiceFactory service = new SocketIoServiceFactory(machine.platform(), settings.endpoint(),
+        SocketIoServiceFactory service = new SocketIoServiceFactory(platform.platform(), settings.endpoint(),
                 settings.tokens());
         return ask(outcome -> service.documents(after, limit, Outcome.then(outcome, json -> {
             try {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The exit status of a command that ran in this process, and what it printed to both streams. */
-record CommandResult(int status, String output) {
+public record CommandResult(int status, String output) {
     static final Map<String, String> LOGIN = Map.of("THALWEG_DATABASE_USER", "postgres");
 
     static CommandResult of(Map<String, String> environment, Object... arguments) {
@@ -30,7 +30,7 @@ record CommandResult(int status, String output) {
     }
 
     /** Runs a command that must end with a status, and returns its output. */
-    static String ends(int status, Object... arguments) {
+    public static String ends(int status, Object... arguments) {
         CommandResult result = of(LOGIN, arguments);
         assertThat(result.status()).as(result.output()).isEqualTo(status);
         return result.output();

@@ -26,7 +26,7 @@ import java.util.Set;
 import org.sqlite.SQLiteDataSource;
 
 /** Collects the declarations from the route tables of a service with all parts. */
-final class ServiceRoutes {
+public final class ServiceRoutes {
     private ServiceRoutes() {}
 
     /**
@@ -34,7 +34,7 @@ final class ServiceRoutes {
      *
      * @param folder for a database, which is not used otherwise
      */
-    static List<Route> declared(Path folder) throws Exception {
+    public static List<Route> declared(Path folder) throws Exception {
         SQLiteDataSource database = new SQLiteDataSource();
         database.setUrl("jdbc:sqlite:" + folder.resolve("routes.sqlite"));
         List<Route> all = new ArrayList<>(HealthRoute.routes());

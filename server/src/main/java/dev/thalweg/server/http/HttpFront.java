@@ -16,6 +16,7 @@ import dev.thalweg.server.http.internal.rest.RestResponse;
 import dev.thalweg.server.http.internal.rest.RestRoutes;
 import dev.thalweg.server.http.internal.rest.StaticPages;
 import dev.thalweg.server.http.internal.rest.SyncRoutes;
+import dev.thalweg.server.http.internal.route.SocketPath;
 import dev.thalweg.server.session.TenantExecutor;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
@@ -35,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles HTTP requests: REST routes, additional endpoints, pages and CORS preflights. */
 final class HttpFront {
-    /** The path of WebSockets for local-first documents. */
-    static final String SYNC_PATH = "/ws";
-
     private static final System.Logger LOG = System.getLogger(HttpFront.class.getName());
     private static final String ALLOWED_METHODS = "GET,POST,PUT,PATCH,DELETE,OPTIONS";
     private static final String DEFAULT_HEADERS = "authorization,content-type";
@@ -95,16 +93,12 @@ final class HttpFront {
             }
             return;
         }
-        if (path.equals(SYNC_PATH)) {
-            handshake.accept();
-            return;
-        }
-        boolean known = isClientPath(path);
+        SocketPath known = SocketPath.of(path);
         String query = handshake.query() == null ? "" : handshake.query();
-        if (known && ("&" + query + "&").contains("&EIO=4&")) {
+        if (known != null && (known != SocketPath.SOCKET_IO || ("&" + query + "&").contains("&EIO=4&"))) {
             handshake.accept();
         } else {
-            handshake.reject(known ? 400 : 404);
+            handshake.reject(known != null ? 400 : 404);
         }
     }
 
@@ -118,11 +112,6 @@ final class HttpFront {
     /** Rejects all further requests. */
     void stop() {
         stopping = true;
-    }
-
-    /* Returns whether Fluid's clients connect at a path. */
-    private static boolean isClientPath(@Nullable String path) {
-        return "/socket.io/".equals(path) || "/socket.io".equals(path);
     }
 
     /** Handles a request whose header has arrived. */
@@ -151,7 +140,7 @@ final class HttpFront {
             }
             try {
                 RestRequest head = RestRequest.read(request.method().name(), request.uri(), headers);
-                if (isClientPath(request.path())) {
+                if (SocketPath.of(request.path()) == SocketPath.SOCKET_IO) {
                     polling.request(exchange, head);
                 } else {
                     route(exchange, head);

@@ -20,6 +20,7 @@ import dev.thalweg.server.http.internal.rest.RestAccess;
 import dev.thalweg.server.http.internal.rest.RestRoutes;
 import dev.thalweg.server.http.internal.rest.StaticPages;
 import dev.thalweg.server.http.internal.rest.SyncRoutes;
+import dev.thalweg.server.http.internal.route.SocketPath;
 import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.SyncSocket;
 import dev.thalweg.server.session.Committer;
@@ -250,7 +251,7 @@ public final class Listener {
         SocketEndpoint endpoint = sockets.get(socket.path());
         if (endpoint != null) {
             EndpointSocket.serve(socketContext, socket, endpoint, HttpFront.parameters(socket.uri()));
-        } else if (socket.path().equals(HttpFront.SYNC_PATH)) {
+        } else if (SocketPath.of(socket.path()) == SocketPath.SYNC) {
             new SyncSocket(socketContext, sync, clock, socket, query.getOrDefault("peer_id", List.of("")).get(0));
         } else if (query.containsKey("sid")) {
             polling.upgrade(query.get("sid").get(0), socket);

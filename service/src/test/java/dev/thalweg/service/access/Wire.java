@@ -1,0 +1,193 @@
+package dev.thalweg.service.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.TokenClaims;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A connection to a document in one of the protocols. It never reconnects. */
+final class Wire implements AutoCloseable {
+    /** The labels of all protocols. */
+    static final List<String> PROTOCOLS = List.of("SOCKET /socket.io/", "POLLING /socket.io/",
+            "SOCKET /socket/websocket", "SOCKET /ws");
+
+    private static final String CLOSED = "closed ";
+    private static final Pattern CODE = Pattern.compile("\"code\":(\\d+)");
+    private static final AtomicInteger COUNT = new AtomicInteger();
+
+    private final Node node;
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    private final CompletableFuture<String> closed = new CompletableFuture<>();
+    private WebSocket socket;
+    private String polled;
+    private String result;
+
+    private Wire(Node node) {
+        this.node = node;
+    }
+
+    /** Requests a document in write mode. */
+    static Wire open(Node node, String protocol, String tenant, String document, String token) throws Exception {
+        Wire wire = new Wire(node);
+        String request = ("{'tenantId':'" + tenant + "','id':'" + document + "','mode':'write','client':{},'token':'"
+                + token + "'}");
+        wire.result = switch (protocol) {
+            case "SOCKET /socket.io/" -> wire.connect("/socket.io/?EIO=4&transport=websocket").socketIo(request);
+            case "POLLING /socket.io/" -> wire.startPolling().socketIo(request);
+            case "SOCKET /socket/websocket" -> wire.connect("/socket/websocket?vsn=2.0.0")
+                    .phoenix("'document:" + tenant + ":" + document + "'", request);
+            case "SOCKET /ws" -> wire.sync(tenant, document, token);
+            default -> throw new AssertionError("Add the protocol of " + protocol + " to this class");
+        };
+        return wire;
+    }
+
+    /** Returns the mode, {@code own} if the token opened another document, or the code of the refusal. */
+    String result() {
+        return result;
+    }
+
+    boolean isClosed() {
+        return closed.isDone();
+    }
+
+    /** Waits until the service has closed the connection. */
+    void awaitClosed() throws Exception {
+        Tenant.get(closed);
+    }
+
+    private String socketIo(String request) throws Exception {
+        send("40");
+        next("40");
+        send("42['connect_document'," + request + "]");
+        return outcome(next("connect_document_"));
+    }
+
+    private String phoenix(String topic, String request) throws Exception {
+        send("['1','1'," + topic + ",'phx_join',{}]");
+        send("['1','2'," + topic + ",'connect_document'," + request + "]");
+        return outcome(next("connect_document_"));
+    }
+
+    private static String outcome(String response) throws ProtocolException {
+        if (response.contains("connect_document_success")) {
+            JsonArray event = (JsonArray) JsonValue.parse(response.substring(response.indexOf('[')));
+            return ((JsonObject) event.values().getLast()).string("mode");
+        }
+        Matcher code = CODE.matcher(response);
+        return code.find() ? code.group(1) : response;
+    }
+
+    private String sync(String tenant, String document, String token) throws Exception {
+        String peer = "peer" + COUNT.incrementAndGet();
+        connect("/ws?peer_id=" + peer).send("{'type':'join','binary':1,'kind':'text','pull':{'known_peers':{},'kind':'text'},"
+                + "'token':'" + token + "'}");
+        String response = next("welcome");
+        if (response.startsWith(CLOSED)) {
+            return response.substring(CLOSED.length());
+        }
+        TokenClaims joined = node.server.connections().list().stream().filter(entry -> entry.id().equals(peer))
+                .findAny().orElseThrow().claims();
+        return !joined.tenantId().equals(tenant) || !joined.documentId().equals(document) ? "own"
+                : response.contains("\"writes\":true") ? "write" : "read";
+    }
+
+    private String next(String part) throws InterruptedException {
+        while (true) {
+            String text = received.poll(Node.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            assertThat(text).as("a message with %s", part).isNotNull();
+            if (text.contains(part) || text.startsWith(CLOSED)) {
+                return text;
+            }
+        }
+    }
+
+    private void send(String text) throws Exception {
+        if (socket != null) {
+            Tenant.get(socket.sendText(text.replace('\'', '"'), true));
+        } else {
+            node.send("POST", polled, "", text).is(200);
+        }
+    }
+
+    private void ended(String how) {
+        closed.complete(how);
+        received.add(CLOSED + how);
+    }
+
+    private Wire connect(String path) throws Exception {
+        socket = Tenant.get(Node.HTTP.newWebSocketBuilder()
+                .buildAsync(URI.create("ws://127.0.0.1:" + node.server.port() + path), new WebSocket.Listener() {
+                    private final StringBuilder parts = new StringBuilder();
+
+                    @Override
+                    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
+                        parts.append(part);
+                        if (last) {
+                            received.add(parts.toString());
+                            parts.setLength(0);
+                        }
+                        from.request(1);
+                        return null;
+                    }
+
+                    @Override
+                    public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+                        ended(String.valueOf(status));
+                        return null;
+                    }
+
+                    @Override
+                    public void onError(WebSocket from, Throwable error) {
+                        ended(error.toString());
+                    }
+                }));
+        return this;
+    }
+
+    private Wire startPolling() throws Exception {
+        String path = "/socket.io/?EIO=4&transport=polling";
+        polled = path + "&sid="
+                + ((JsonObject) JsonValue.parse(node.send("GET", path, "", "").is(200).text().substring(1))).string("sid");
+        poll();
+        return this;
+    }
+
+    private void poll() {
+        var unused = Node.HTTP.sendAsync(HttpRequest.newBuilder(node.uri(polled)).build(), BodyHandlers.ofString())
+                .whenComplete((response, error) -> {
+                    List<String> packets = error != null ? List.of() : List.of(response.body().split("\u001e", -1));
+                    received.addAll(packets);
+                    if (error != null || response.statusCode() != 200 || packets.contains("1")) {
+                        ended("polling");
+                    } else {
+                        poll();
+                    }
+                });
+    }
+
+    @Override
+    public void close() throws Exception {
+        if (socket != null) {
+            socket.abort();
+        } else if (!isClosed()) {
+            node.send("POST", polled, "", "1");
+        }
+    }
+}
