@@ -3,6 +3,7 @@ package dev.thalweg.bench;
 import dev.thalweg.bench.catchup.CatchUpBenchmark;
 import dev.thalweg.bench.growth.GrowthBenchmark;
 import dev.thalweg.bench.lattices.LatticesBenchmark;
+import dev.thalweg.bench.load.AccessBenchmark;
 import dev.thalweg.bench.load.ClusterBenchmark;
 import dev.thalweg.bench.load.DatabaseBenchmark;
 import dev.thalweg.bench.load.ScaleBenchmark;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Command;
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
     TypistsBenchmark.class,
     ServiceBenchmark.class, MicroBenchmarks.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
-    StructuresBenchmark.class, DatabaseBenchmark.class, ClusterBenchmark.class, ScaleBenchmark.class,
+    StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
+    ClusterBenchmark.class, ScaleBenchmark.class,
     GrowthBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
