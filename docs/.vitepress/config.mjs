@@ -48,6 +48,7 @@ const sidebar = [
   section("Backends", [
     page("Tokens", "tokens"),
     page("Accounts", "accounts"),
+    page("Security model", "security"),
     page("Webhooks", "webhooks"),
     page("Documents inside the service", "in-process"),
     page("Compatibility with Fluid", "fluid"),

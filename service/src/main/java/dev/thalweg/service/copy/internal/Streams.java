@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the streams in the journal of a service: local-first documents, records of deletions, and the service's id. */
+/** Reads the streams in the journal of a service: local-first documents, records of deletions, revocations, and its id. */
 public final class Streams {
     /** The stream whose first record is the id of the service. */
     public static final String SERVICE_ID = "service-id";
