@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries every route and socket of a service as each kind of caller, and compares the results with a written table. */
+@Tag("processes")
 class AccessTableTest {
     private static final List<String> CALLERS = List.of("anonymous", "foreign", "elsewhere", "revoked", "guest", "viewer",
             "member", "creator", "admin", "owner", "key");
@@ -92,7 +93,6 @@ class AccessTableTest {
     }
 
     @Test
-    @Tag("processes")
     void eachCallerGetsWhatTheTableSays() throws Exception {
         List<String> wrong = new ArrayList<>();
         World spare = World.withDocument();
