@@ -205,9 +205,9 @@ class DocumentedProgramsIT {
         assertThat(MODULE.resolve("thalweg.js")).as("the ES module (./dev module)").exists();
         for (String place : List.of("node_modules/thalweg", "thalweg")) {
             Path target = Files.createDirectories(folder.resolve(place));
-            try (Stream<Path> files = Files.list(MODULE)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, target.resolve(file.getFileName()));
+            try (Stream<Path> files = Files.walk(MODULE)) {
+                for (Path file : files.skip(1).toList()) {
+                    Files.copy(file, target.resolve(MODULE.relativize(file)));
                 }
             }
         }
