@@ -95,7 +95,10 @@ export class Load {
     return typists;
   }
 
-  /** Types at intervals of 50 to 150 % of the mean, the same for all products, and waits until all keystrokes have arrived. */
+  /**
+   * Types at intervals of 50 to 150 % of the mean, the same for all products, and waits until all keystrokes have arrived.
+   * At the adaptive pace, typists slow down if the service or this program falls behind.
+   */
   async type(typists: Typist[], perSecond: number, seconds: number, pace: "fixed" | "adaptive" = "fixed"): Promise<Latencies> {
     this.#sinceTyped = [];
     this.#sinceDue = [];
@@ -103,7 +106,8 @@ export class Load {
     const interval = 1000 / perSecond;
     let keystrokes = 0;
     let overloaded = false;
-    await Promise.all(typists.map(({ document, seat, editor, letters }, index) => new Promise<void>((finished) => {
+    await Promise.all(typists.map((typist, index) => new Promise<void>((finished) => {
+      const { document, seat, editor, letters } = typist;
       let state = Math.imul(index + 1, 0x9e3779b1);
       const random = () => (state = Math.imul(state, 1664525) + 1013904223 >>> 0) / 2 ** 32;
       let due = start + random() * interval;
@@ -116,11 +120,13 @@ export class Load {
         const typed = performance.now();
         if (pace === "adaptive") due = typed;
         overloaded ||= typed - due > OVERLOAD_MILLIS;
-        let position = seat + (seat + 1) * PARAGRAPH.length;
-        for (let before = 0; before <= seat; before++) position += letters[before];
-        letters[seat] = document.keystrokes[seat].push({ due, typed });
-        keystrokes++;
-        editor.type(position);
+        if (pace === "fixed" || upToDate(typist)) {
+          let position = seat + (seat + 1) * PARAGRAPH.length;
+          for (let before = 0; before <= seat; before++) position += letters[before];
+          letters[seat] = document.keystrokes[seat].push({ due, typed });
+          keystrokes++;
+          editor.type(position);
+        }
         due += (0.5 + random()) * interval;
         schedule();
       };
