@@ -123,7 +123,7 @@ abstract class MixedContract {
         DocumentFormats.each(this::summarizeInTurn);
     }
 
-    /* The document also has channels that Java does not support and must preserve in its summary. */
+    /* The document also has channels whose types are not in TYPES, which Java must preserve in its summary. */
     private void summarizeInTurn(String compatibility) throws Exception {
         Map<String, String> objects = new HashMap<>(OBJECTS);
         objects.putAll(Map.of("string", "string", "matrix", "matrix"));

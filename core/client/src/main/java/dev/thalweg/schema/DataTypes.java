@@ -17,6 +17,7 @@ import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tasks.TaskManager;
+import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import java.util.List;
 
@@ -30,6 +31,6 @@ public final class DataTypes {
                 ConsensusRegisterCollection.TYPE, ConsensusQueue.TYPE, TaskManager.TYPE, PactMap.TYPE,
                 SharedClaims.TYPE,
                 SharedPnCounter.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE, SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE,
-                SharedOrMap.TALLY, SharedOrMap.REGISTER, SharedString.TYPE, SharedMatrix.TYPE);
+                SharedOrMap.TALLY, SharedOrMap.REGISTER, SharedString.TYPE, SharedMatrix.TYPE, SharedTree.TYPE);
     }
 }

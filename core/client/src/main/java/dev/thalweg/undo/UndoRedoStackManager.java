@@ -11,6 +11,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.UndoOutcome.Skipped;
@@ -118,6 +119,15 @@ public final class UndoRedoStackManager {
     public Subscription track(SharedMatrix matrix) {
         MatrixTracker tracker = new MatrixTracker(this, matrix);
         return tracked(tracker, matrix.driver().observe(tracker));
+    }
+
+    /**
+     * Records this client's edits of a tree, except for changes of its schema. An undo puts a node back even if others
+     * have moved or replaced it since.
+     */
+    public Subscription track(SharedTree tree) {
+        TreeTracker tracker = new TreeTracker(this, tree);
+        return tracked(tracker, tracker.start());
     }
 
     /** Returns whether there is a step to undo. */

@@ -1,0 +1,142 @@
+package dev.thalweg.undo;
+
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.OperationObserver;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeCommit;
+import dev.thalweg.dds.tree.TreeEvent;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.undo.UndoOutcome.Reason;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the commits of a tree. Undo and redo are the same: each reverts the previous commit of its part. The commits
+ * come from the tree's events, because its operations are replaced when they are resubmitted.
+ */
+final class TreeTracker extends Tracker<ChannelOperation> {
+    private final SharedTree tree;
+    /* The step of the latest commit. Only the commits of this step can still be rolled back. */
+    private @Nullable Step latest;
+    /* The part whose undo or redo is being committed. */
+    private @Nullable TreePart reverting;
+
+    TreeTracker(UndoRedoStackManager manager, SharedTree tree) {
+        super(manager, tree);
+        this.tree = tree;
+    }
+
+    Subscription start() {
+        Subscription rollbacks = tree.driver().observe(new Rollbacks());
+        Subscription commits = tree.subscribe(event -> {
+            if (event instanceof TreeEvent.Committed committed && committed.commit().revertible()) {
+                add(committed.commit());
+            }
+        });
+        return () -> {
+            rollbacks.cancel();
+            commits.cancel();
+        };
+    }
+
+    @Override
+    PendingEdit record(ChannelOperation operation) {
+        return new PendingEdit();
+    }
+
+    @Override
+    void remote(ChannelOperation operation) {
+        // A commit refers to nodes, so it follows remote edits by itself.
+    }
+
+    private void add(TreeCommit commit) {
+        commit.retain();
+        TreePart part = reverting;
+        if (part != null && commit.kind() != TreeCommit.Kind.EDIT) {
+            reverting = null;
+            part.last = commit;
+        } else {
+            Step step = manager.step();
+            step.parts.add(new TreePart(commit));
+            latest = step;
+        }
+    }
+
+    private final class Rollbacks implements OperationObserver<ChannelOperation> {
+        @Override
+        public void making(ChannelOperation operation) {}
+
+        @Override
+        public void sequenced(ChannelOperation operation, String clientId, boolean own) {}
+
+        @Override
+        public void rolledBack(ChannelOperation operation) {
+            Step step = latest;
+            for (int i = step == null ? -1 : step.parts.size() - 1; step != null && i >= 0; i--) {
+                // A part that has replaced a commit is restored by the undo or redo that fails.
+                if (step.parts.get(i) instanceof TreePart part && part.replaced == null && !part.last.revertible()) {
+                    part.forget();
+                    manager.removePart(step, part);
+                    return;
+                }
+            }
+        }
+    }
+
+    private final class TreePart extends Part {
+        TreeCommit last;
+        /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
+        @Nullable
+        TreeCommit replaced;
+
+        TreePart(TreeCommit first) {
+            super(TreeTracker.this, "nodes");
+            last = first;
+        }
+
+        @Override
+        @Nullable
+        Reason revert(List<Runnable> back) {
+            releaseReplaced();
+            TreeCommit reverted = last;
+            if (!reverted.revertible()) {
+                return Reason.GONE;
+            }
+            replaced = reverted;
+            back.add(() -> {
+                if (last != reverted) {
+                    last.release();
+                }
+                last = reverted;
+                replaced = null;
+            });
+            reverting = this;
+            try {
+                reverted.revert();
+            } finally {
+                reverting = null;
+            }
+            // Without a new commit, a schema change of another client has dropped the edit.
+            return last == reverted ? Reason.GONE : null;
+        }
+
+        @Override
+        @Nullable
+        Reason reapply(List<Runnable> back) {
+            return revert(back);
+        }
+
+        @Override
+        void forget() {
+            releaseReplaced();
+            last.release();
+        }
+
+        private void releaseReplaced() {
+            if (replaced != null) {
+                replaced.release();
+                replaced = null;
+            }
+        }
+    }
+}
