@@ -117,6 +117,8 @@ class MembersSampleIT {
             Path screenshots = TestBrowser.output().resolve("screenshots");
             ada.screenshot(new Page.ScreenshotOptions().setPath(screenshots.resolve("members.png")));
             eve.screenshot(new Page.ScreenshotOptions().setPath(screenshots.resolve("members-viewer.png")));
+            // Her clients may try to reconnect before the page is loaded again.
+            browser.expect("40[13].* at .*/(token|deltas|repos)");
             eve.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Log out")).click();
             assertThat(eve.getByLabel("E-mail address")).isVisible();
         }
