@@ -20,9 +20,36 @@ export interface Kv {
 /** The first part of all keys. */
 const PREFIX = "thalweg";
 const LOCKED_MILLIS = 20_000;
+/** The limits for a group of commits. Deno permits 100 checks, 1,000 changes, 80 KiB of keys and 800 KiB in all. */
+const GROUP_CHANGES = 100;
+const GROUP_BYTES = 512 * 1024;
 
-/** Returns a store in Deno KV. The hub keeps its values and commits within Deno's limits. */
+interface Commit {
+    key: string;
+    stamp: string;
+    values: [string, Uint8Array][];
+    deletions: string[];
+    settle(result: Promise<boolean>): void;
+}
+
+/**
+ * Returns a store in Deno KV. The hub keeps its values and commits within Deno's limits. Commits that arrive while one is
+ * written are written together, because each takes a write to the disk.
+ */
 export function kvStore(kv: Kv): Store {
+    const waiting: Commit[] = [];
+    let writing = false;
+    const writeWaiting = async (): Promise<void> => {
+        writing = true;
+        while (waiting.length > 0) {
+            const group = waiting.splice(0, groupSize(waiting));
+            const result = write(kv, group);
+            // If a condition was not met, nothing was written, and only single commits show which one it was.
+            const separately = await result.then((done) => !done && group.length > 1, () => false);
+            group.forEach((commit) => commit.settle(separately ? write(kv, [commit]) : result));
+        }
+        writing = false;
+    };
     return {
         list: (from, to, limit) => whenUnlocked(async () => {
             const entries = [];
@@ -31,16 +58,43 @@ export function kvStore(kv: Kv): Store {
             }
             return entries;
         }),
-        commit: (key, stamp, values, deletions) => whenUnlocked(async () => {
-            const operation = kv.atomic();
+        commit: (key, stamp, values, deletions) => new Promise((settle) => {
+            waiting.push({ key, stamp, values, deletions, settle });
+            if (!writing) {
+                void writeWaiting();
+            }
+        }),
+    };
+}
+
+/** Returns how many of the first commits can be written together, at least 1. */
+function groupSize(commits: Commit[]): number {
+    const checked = new Set<string>();
+    let changes = 0;
+    let bytes = 0;
+    const end = commits.findIndex(({ key, values, deletions }) => {
+        changes += values.length + deletions.length;
+        bytes += values.reduce((sum, [, value]) => sum + value.length, 0);
+        // Of two commits with a condition on the same key, only one may succeed.
+        const conflicts = key !== "" && checked.has(key);
+        checked.add(key);
+        return conflicts || changes > GROUP_CHANGES || bytes > GROUP_BYTES;
+    });
+    return end < 0 ? commits.length : Math.max(1, end);
+}
+
+function write(kv: Kv, commits: Commit[]): Promise<boolean> {
+    return whenUnlocked(async () => {
+        const operation = kv.atomic();
+        for (const { key, stamp, values, deletions } of commits) {
             if (key !== "") {
                 operation.check({ key: [PREFIX, key], versionstamp: stamp === "" ? null : stamp });
             }
             values.forEach(([name, value]) => operation.set([PREFIX, name], value));
             deletions.forEach((name) => operation.delete([PREFIX, name]));
-            return (await operation.commit()).ok;
-        }),
-    };
+        }
+        return (await operation.commit()).ok;
+    });
 }
 
 /** Repeats a call while another process locks the file of a local database. */

@@ -5,14 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.Codecs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The sync API of {@code thalweg/deno}. */
 class SyncApiOnDenoIT extends EdgeSyncApiContract {
+    private static final int TEXTS = 4;
+
     @Override
     SyncProcess start(Path data) throws IOException {
         return SyncProcess.sample("deno", data, "test/server.ts");
@@ -21,17 +26,27 @@ class SyncApiOnDenoIT extends EdgeSyncApiContract {
     @Test
     void twoProcessesShareEventsAndPresence() throws Exception {
         try (SyncProcess second = start(folder)) {
-            SharedDocument<RichText> ada = open("shared", "Ada");
-            SharedDocument<RichText> bob = get(client(second, "Bob").openText("shared"));
-            for (int i = 0; i < 100; i++) {
-                ada.edit(text -> text.insert(0, "a"));
-                bob.edit(text -> text.insert(text.length(), "b"));
-                get(CompletableFuture.allOf(ada.synced(), bob.synced()));
+            // Several texts, so that a process writes their commits together, and some of these conflict.
+            List<SharedDocument<RichText>> texts = new ArrayList<>();
+            for (SyncProcess process : List.of(service, second)) {
+                ThalwegClient client = client(process, "Ada");
+                for (int i = 0; i < TEXTS; i++) {
+                    texts.add(get(client.openText("shared-" + i)));
+                }
             }
-            await().atMost(SyncWire.LIMIT).until(() -> ada.<Integer>read(RichText::length) == 200);
-            String merged = ada.read(RichText::text);
-            awaitText(bob, merged);
+            for (int round = 0; round < 30; round++) {
+                texts.forEach(each -> each.edit(text -> text.insert(0, "" + texts.indexOf(each))));
+                get(CompletableFuture.allOf(texts.stream().map(SharedDocument::synced).toArray(CompletableFuture<?>[]::new)));
+            }
+            List<String> merged = new ArrayList<>();
+            for (SharedDocument<RichText> text : texts.subList(0, TEXTS)) {
+                await().atMost(SyncWire.LIMIT).until(() -> text.<Integer>read(RichText::length) == 60);
+                merged.add(text.read(RichText::text));
+                awaitText(texts.get(TEXTS + merged.size() - 1), merged.getLast());
+            }
 
+            SharedDocument<RichText> ada = texts.get(0);
+            SharedDocument<RichText> bob = texts.get(TEXTS);
             bob.presence("place", Codecs.STRING).set("end");
             awaitOthers(ada.presence("place", Codecs.STRING), "end");
             bob.close();
@@ -39,7 +54,9 @@ class SyncApiOnDenoIT extends EdgeSyncApiContract {
 
             second.kill();
             restart();
-            assertThat(open("shared", "Cy").<String>read(RichText::text)).isEqualTo(merged);
+            for (int i = 0; i < TEXTS; i++) {
+                assertThat(open("shared-" + i, "Cy").<String>read(RichText::text)).isEqualTo(merged.get(i));
+            }
         }
     }
 }

@@ -122,8 +122,7 @@ public final class KeyValueJournal implements SharedJournal {
     @Override
     public void extent(String name, Outcome<StreamExtent> outcome) {
         Stream stream = stream(name);
-        enqueue(outcome, done -> stream.head(done,
-                head -> done.succeeded(stream.isReplaced(head) ? REPLACED : head.extent())));
+        enqueue(outcome, stream::extent);
     }
 
     @Override
@@ -200,6 +199,8 @@ public final class KeyValueJournal implements SharedJournal {
         private final String data;
         /* The generation that was loaded last. */
         private int loaded = UNLOADED;
+        /* The head that extent has read. An append usually follows, and its commit fails if this is out of date. */
+        private @Nullable StreamHead recent;
 
         Stream(String name) {
             this.name = name;
@@ -250,27 +251,42 @@ public final class KeyValueJournal implements SharedJournal {
                     Outcome.then(failure, (Boolean done) -> (done ? then : again).run()));
         }
 
-        void append(int expected, List<byte[]> records, Outcome<StreamExtent> outcome) {
+        void extent(Outcome<StreamExtent> outcome) {
             head(outcome, head -> {
-                if (isReplaced(head) || expected != ANY && expected != head.version) {
-                    outcome.failed(isReplaced(head) ? replaced() : JournalLimits.stale(name, head.version, expected));
-                    return;
-                }
-                byte[] batch = RecordBatch.encode(head.version, records);
-                head.name = name;
-                head.version += records.size();
-                Consumer<byte[]> commit = value -> commit(head,
-                        Entry.set(keys(head, "records") + digits(head.version), value), outcome,
-                        () -> append(expected, records, outcome), () -> outcome.succeeded(head.extent()));
-                if (batch.length <= KeyValueStore.MAX_VALUE) {
-                    commit.accept(batch);
-                    return;
-                }
-                // A batch that is small enough for one value begins with a zero byte, JSON does not.
-                String id = random.get();
-                values.write(recordParts(head, head.version, id), batch, outcome, () -> commit.accept(Utf8
-                        .encode(JsonObject.builder().put("parts", id).put("length", batch.length).build().toJson())));
+                recent = head;
+                outcome.succeeded(isReplaced(head) ? REPLACED : head.extent());
             });
+        }
+
+        void append(int expected, List<byte[]> records, Outcome<StreamExtent> outcome) {
+            StreamHead known = recent;
+            recent = null;
+            if (known != null && known.version == expected && known.generation == loaded) {
+                append(known, expected, records, outcome);
+            } else {
+                head(outcome, head -> append(head, expected, records, outcome));
+            }
+        }
+
+        private void append(StreamHead head, int expected, List<byte[]> records, Outcome<StreamExtent> outcome) {
+            if (isReplaced(head) || expected != ANY && expected != head.version) {
+                outcome.failed(isReplaced(head) ? replaced() : JournalLimits.stale(name, head.version, expected));
+                return;
+            }
+            byte[] batch = RecordBatch.encode(head.version, records);
+            head.name = name;
+            head.version += records.size();
+            Consumer<byte[]> commit = value -> commit(head,
+                    Entry.set(keys(head, "records") + digits(head.version), value), outcome,
+                    () -> append(expected, records, outcome), () -> outcome.succeeded(head.extent()));
+            if (batch.length <= KeyValueStore.MAX_VALUE) {
+                commit.accept(batch);
+                return;
+            }
+            // A batch that is small enough for one value begins with a zero byte, JSON does not.
+            String id = random.get();
+            values.write(recordParts(head, head.version, id), batch, outcome, () -> commit.accept(
+                    Utf8.encode(JsonObject.builder().put("parts", id).put("length", batch.length).build().toJson())));
         }
 
         void read(int after, int limit, Outcome<List<JournalEntry>> outcome) {
