@@ -31,6 +31,9 @@ public final class CorpusPlayer {
      */
     public static @Nullable String play(JsonValue record) throws ProtocolException {
         JsonObject object = JsonCasts.object(record, "script");
+        if (object.string("dds").equals(TreeCorpus.NAME)) {
+            return TreeCorpus.play(object);
+        }
         StructureModel<?> model = Models.find(object.string("dds"));
         if (model == null) {
             throw new ProtocolException("unknown structure " + object.string("dds"));

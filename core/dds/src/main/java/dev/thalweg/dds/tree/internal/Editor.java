@@ -92,6 +92,10 @@ public final class Editor {
             if (content == null && field.kind() == FieldSchema.Kind.REQUIRED) {
                 throw new IllegalArgumentException(Contents.where(owner.type(), key) + " is required");
             }
+            if (content == null && owner.child(key) == null) {
+                // As in Fluid, only a map's removal is sent in this case, and wins over a concurrent value.
+                return;
+            }
             allowed = field.types();
         }
         Node node = content == null ? null : contents.build(content, allowed, owner.type(), key);
@@ -139,9 +143,6 @@ public final class Editor {
                     throw new IllegalArgumentException("a node of type " + node.type() + " cannot move into itself");
                 }
             }
-        } else if (index > start && index < end) {
-            // Fluid puts the nodes in front of the range in this case.
-            anchor = anchor(array, start);
         }
         edits++;
         // The ids of the move and of its cells are two ranges, so that each end is one mark.
