@@ -92,7 +92,12 @@ class ConformanceIT {
         try (Stream<Path> corpora = Files.list(ROOT.resolve("tools/testkit-tests/src/test/resources/corpora"))) {
             for (Path corpus : corpora.filter(ConformanceIT::anyoneCanPlay).sorted().toList()) {
                 try (BufferedReader lines = CorpusFiles.open(corpus)) {
-                    lines.lines().filter(line -> line.length() < 50_000).forEach(line -> names.add("script/" + line));
+                    if (corpus.getFileName().toString().startsWith("sharedTree")) {
+                        lines.lines().forEach(line -> names.add("tree/" + line));
+                    } else {
+                        lines.lines().filter(line -> line.length() < 50_000)
+                                .forEach(line -> names.add("script/" + line));
+                    }
                 }
             }
         }

@@ -1,5 +1,7 @@
 package dev.thalweg.testkit;
 
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeContent;
@@ -12,6 +14,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +66,21 @@ final class TreeCalls {
                     () -> Fields.array(call, "ops").values().forEach(this::perform));
             case "undo" -> revert(undo);
             case "redo" -> revert(redo);
-            case "upgrade" -> tree.upgradeSchema(upgrade == null ? tree.schema() : upgrade);
+            case "upgrade" -> tree.upgradeSchema(upgrade == null ? withExtraField() : upgrade);
             default -> throw new IllegalStateException("unknown call " + method);
         }
+    }
+
+    /* The upgrade of the recorded scripts, for one in which it was lost before it was sent. */
+    private TreeSchema withExtraField() {
+        Map<String, NodeSchema> nodes = new HashMap<>(tree.schema().nodes());
+        String root = tree.schema().root().types().get(0);
+        if (nodes.get(root) instanceof NodeSchema.ObjectNode object) {
+            Map<String, FieldSchema> fields = new HashMap<>(object.fields());
+            fields.put("extra", FieldSchema.optional(TreeSchema.STRING));
+            nodes.put(root, new NodeSchema.ObjectNode(fields));
+        }
+        return new TreeSchema(tree.schema().root(), nodes);
     }
 
     private static void revert(ArrayDeque<TreeCommit> stack) {

@@ -2,8 +2,10 @@ package dev.thalweg.testkit;
 
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>First all clients make the recorded calls and exchange their own operations and summaries in the recorded order.
  * Then readers follow Fluid's operations, from the beginning and from each of Fluid's summaries.
  */
-final class TreeCorpus {
+public final class TreeCorpus {
     /** The name of the structure in corpora. */
     static final String NAME = "sharedTree";
 
@@ -32,6 +34,7 @@ final class TreeCorpus {
     private final List<JsonObject> steps = new ArrayList<>();
     private final List<JsonObject> log = new ArrayList<>();
     private final Map<String, JsonValue> identifiers = new HashMap<>();
+    private final List<JsonValue> written = new ArrayList<>();
     private @Nullable TreeSchema upgrade;
     private final Map<Integer, TreeReplica> replicas = new HashMap<>();
     private final Map<Integer, TreeCalls> calls = new HashMap<>();
@@ -56,7 +59,25 @@ final class TreeCorpus {
 
     /** Returns the first difference, or null if there is none. */
     static @Nullable String play(JsonObject script) throws ProtocolException {
+        return play(new TreeCorpus(script), script);
+    }
+
+    /**
+     * Returns the digest of the operations and summaries that the clients write.
+     *
+     * @throws IllegalStateException if a state differs from the recorded one
+     * @throws ProtocolException     if it is not a recorded script
+     */
+    public static String digest(JsonObject script) throws ProtocolException {
         TreeCorpus corpus = new TreeCorpus(script);
+        String difference = play(corpus, script);
+        if (difference != null) {
+            throw new IllegalStateException(difference);
+        }
+        return CanonicalJson.digest(new JsonArray(corpus.written));
+    }
+
+    private static @Nullable String play(TreeCorpus corpus, JsonObject script) throws ProtocolException {
         String where = "";
         try {
             for (int i = 0; i < corpus.steps.size(); i++) {
@@ -119,6 +140,7 @@ final class TreeCorpus {
     }
 
     private void enter(int client, JsonObject start, int at) throws ProtocolException {
+        written.add(start);
         TreeReplica replica = new TreeReplica(client, start, at);
         replicas.put(client, replica);
         calls.put(client, new TreeCalls(replica.tree, identifiers, upgrade));
@@ -142,7 +164,9 @@ final class TreeCorpus {
         if (operations == null) {
             operations = new ArrayList<>();
             for (int i = message.optionalArray("contents").size(); i > 0; i--) {
-                operations.add(Objects.requireNonNull(submitted.get(sender)).removeFirst());
+                Sent sent = Objects.requireNonNull(submitted.get(sender)).removeFirst();
+                operations.add(sent);
+                written.add(sent.contents() == null ? JsonNull.NULL : sent.contents());
             }
             messages.put(replica.sequenceNumber, operations);
         }

@@ -1,11 +1,13 @@
 package dev.thalweg.testkit.scenarios;
 
+import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.RandomRunner;
 import dev.thalweg.testkit.Script;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;
+import dev.thalweg.testkit.TreeCorpus;
 import dev.thalweg.testkit.laws.LatticeModel;
 import dev.thalweg.testkit.laws.LatticeModels;
 import dev.thalweg.testkit.laws.Laws;
@@ -22,6 +24,7 @@ public final class Scenarios {
     private static final String LIST = "list";
     private static final String SPELLING = "spelling";
     private static final String SCRIPT = "script/";
+    private static final String RECORDED = "tree/";
 
     private Scenarios() {}
 
@@ -32,7 +35,7 @@ public final class Scenarios {
      *             {@code lattice/or-set/seed/17}: a case of a lattice; {@code text/seed/17}: replicas of a text;
      *             {@code list/seed/17}: replicas of a list, of tables and of an ephemeral store;
      *             {@code spelling/seed/17}: numbers, base64 and parts of URLs; {@code script/<json>}: that script or
-     *             corpus entry
+     *             corpus entry; {@code tree/<json>}: that corpus entry of a tree
      * @return the digest of the complete outcome, 64 lower-case hexadecimal digits
      * @throws IllegalArgumentException when the scenario is unknown
      * @throws IllegalStateException when the structure fails
@@ -55,11 +58,22 @@ public final class Scenarios {
         if (seed == SPELLING.length() && name.startsWith(SPELLING)) {
             return SpellingScenario.digest(number(name, seed + SEED.length()));
         }
+        if (name.startsWith(RECORDED)) {
+            return recorded(name.substring(RECORDED.length()));
+        }
         RandomRunner.Run run = find(name);
         if (run.failure() != null) {
             throw new IllegalStateException(name + ": " + run.failure());
         }
         return run.digest();
+    }
+
+    private static String recorded(String json) {
+        try {
+            return TreeCorpus.digest(JsonCasts.object(JsonValue.parse(json), "script"));
+        } catch (ProtocolException e) {
+            throw new IllegalArgumentException("not a script: " + e.getMessage(), e);
+        }
     }
 
     private static RandomRunner.Run find(String name) {

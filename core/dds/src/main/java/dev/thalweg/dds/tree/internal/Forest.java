@@ -144,7 +144,8 @@ final class Forest {
         for (int i = log.size - 3; i >= keep; i -= 3) {
             Object subject = entries[i];
             if (subject instanceof Node node) {
-                set(node, (Place) entries[i + 1], (Name) entries[i + 2]);
+                // A new tree learns where it belongs after it is built, and keeps that.
+                set(node, entries[i + 1] == null ? node.place : (Place) entries[i + 1], (Name) entries[i + 2]);
             } else if (subject instanceof Place place) {
                 set(place, (Node) entries[i + 1], (Name) entries[i + 2]);
             } else if (subject instanceof Change.NewCell created) {
