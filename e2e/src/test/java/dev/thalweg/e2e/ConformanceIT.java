@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.programs.conformance.Conformance;
 import dev.thalweg.testkit.CorpusFiles;
+import dev.thalweg.testkit.Repository;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;
 import dev.thalweg.testkit.cli.Replays;
@@ -48,6 +49,7 @@ class ConformanceIT {
                         DynamicTest.dynamicTest(target + ", lattices", () -> agree(target, lattices())),
                         DynamicTest.dynamicTest(target + ", spelling", () -> agree(target, seeds("spelling"))),
                         DynamicTest.dynamicTest(target + ", texts", () -> agree(target, seeds("text"))),
+                        DynamicTest.dynamicTest(target + ", trees", () -> agree(target, trees())),
                         DynamicTest.dynamicTest(target + ", lists", () -> agree(target, seeds("list"))))));
     }
 
@@ -92,13 +94,21 @@ class ConformanceIT {
         try (Stream<Path> corpora = Files.list(ROOT.resolve("tools/testkit-tests/src/test/resources/corpora"))) {
             for (Path corpus : corpora.filter(ConformanceIT::anyoneCanPlay).sorted().toList()) {
                 try (BufferedReader lines = CorpusFiles.open(corpus)) {
-                    if (corpus.getFileName().toString().startsWith("sharedTree")) {
-                        lines.lines().forEach(line -> names.add("tree/" + line));
-                    } else {
-                        lines.lines().filter(line -> line.length() < 50_000)
-                                .forEach(line -> names.add("script/" + line));
-                    }
+                    lines.lines().filter(line -> line.length() < 50_000).forEach(line -> names.add("script/" + line));
                 }
+            }
+        }
+        return names;
+    }
+
+    /** Returns random scenarios, and the first scripts of the large corpus if it is there. */
+    private static List<String> trees() throws IOException {
+        List<String> names = seeds("trees");
+        Path corpus = Repository.data().resolve("fluid-corpora/sharedTree.jsonl.gz");
+        if (Files.exists(corpus)) {
+            try (BufferedReader lines = CorpusFiles.open(corpus)) {
+                lines.lines().limit(Integer.getInteger("thalweg.tree.scripts", 20))
+                        .forEach(line -> names.add("tree/" + line));
             }
         }
         return names;

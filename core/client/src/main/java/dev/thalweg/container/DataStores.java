@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelAttributes;
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.OperationContext;
@@ -281,6 +282,20 @@ final class DataStores implements PendingOp.Owner {
             }
         }
         return reasons;
+    }
+
+    /** Returns why a channel that has changed after a summary cannot be summarized now, or null if all can. */
+    @Nullable
+    String prepareSummary(int previous) {
+        for (Channel channel : channels()) {
+            SharedObject<?, ?> object = channel.object();
+            String refusal = object == null || channel.quarantine() != null || channel.changedAt() <= previous ? null
+                    : ChannelDriver.prepareSummary(object, container.minimumSequenceNumber());
+            if (refusal != null) {
+                return "channel " + channel.path() + ": " + refusal;
+            }
+        }
+        return null;
     }
 
     /** Returns the content of {@code .aliases}. */

@@ -154,6 +154,10 @@ final class Summarizer {
             String notNow = on.sequenceNumber() > container.deltas.sequenceNumber() ? "there is a newer one"
                     : container.inbound.insideBatch() ? "a batch has been sequenced only partially" : null;
             String refusal = notNow == null ? container.writer.refusal(on) : notNow;
+            if (refusal == null) {
+                notNow = container.stores.prepareSummary(on.sequenceNumber());
+                refusal = notNow;
+            }
             if (refusal != null) {
                 failed(new Failure(409, "no summary can be written: " + refusal, notNow != null, 0));
                 return;

@@ -69,6 +69,11 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     /** Throws an {@link IllegalStateException} if an invariant is violated. For tests. */
     void check();
 
+    /** Returns why a DDS cannot be summarized now, or null if it can; see {@link Kernel#prepareSummary}. */
+    static @Nullable String prepareSummary(SharedObject<?, ?> object, int minimumSequenceNumber) {
+        return object.kernel().prepareSummary(minimumSequenceNumber);
+    }
+
     /**
      * Sets all sequence numbers in the state of a DDS to 0, so that its summary can be the initial content of another
      * document, whose sequence numbers begin again.

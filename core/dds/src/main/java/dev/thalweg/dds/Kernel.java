@@ -70,6 +70,14 @@ public interface Kernel<O extends ChannelOperation, E extends ChannelEvent> {
     SummaryNode.Tree summarize();
 
     /**
+     * Called before a summary for other clients is written. Returns why the state cannot be summarized before the
+     * minimum sequence number has advanced, or null if it can, which is the default.
+     */
+    default @Nullable String prepareSummary(int minimumSequenceNumber) {
+        return null;
+    }
+
+    /**
      * Sets all sequence numbers in the state to 0, see {@link ChannelDriver#restart}. Nothing is pending. By default,
      * does nothing, because most states have none.
      */

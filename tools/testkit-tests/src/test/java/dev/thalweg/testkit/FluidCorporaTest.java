@@ -16,7 +16,7 @@ class FluidCorporaTest {
     @ParameterizedTest
     @ValueSource(strings = {"map", "directory", "cell", "counter", "registerCollection", "orderedCollection",
         "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
-        "sharedStringObliterate", "matrix", "matrixPolicies"})
+        "sharedStringObliterate", "matrix", "matrixPolicies", "sharedTree"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = Repository.data().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
         if (!Files.exists(file)) {
@@ -28,7 +28,7 @@ class FluidCorporaTest {
         });
         assertThat(differences).isEmpty();
         assertThat(tally.scripts()).isEqualTo(tally.holding())
-                .isEqualTo(structure.equals("sharedStringObliterate") ? 149 : 150);
+                .isEqualTo(structure.equals("sharedStringObliterate") ? 149 : structure.equals("sharedTree") ? 299 : 150);
         System.out.println(structure + ": " + tally.holding() + " of " + tally.scripts() + " scripts hold");
         Evidence.record(FluidCorporaTest.class,
                 "Scripts recorded from Fluid's own packages that run identically here", structure,

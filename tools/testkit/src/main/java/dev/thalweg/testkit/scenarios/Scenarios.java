@@ -8,6 +8,7 @@ import dev.thalweg.testkit.Script;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;
 import dev.thalweg.testkit.TreeCorpus;
+import dev.thalweg.testkit.TreeScenario;
 import dev.thalweg.testkit.laws.LatticeModel;
 import dev.thalweg.testkit.laws.LatticeModels;
 import dev.thalweg.testkit.laws.Laws;
@@ -24,6 +25,7 @@ public final class Scenarios {
     private static final String LIST = "list";
     private static final String SPELLING = "spelling";
     private static final String SCRIPT = "script/";
+    private static final String TREES = "trees";
     private static final String RECORDED = "tree/";
 
     private Scenarios() {}
@@ -35,7 +37,8 @@ public final class Scenarios {
      *             {@code lattice/or-set/seed/17}: a case of a lattice; {@code text/seed/17}: replicas of a text;
      *             {@code list/seed/17}: replicas of a list, of tables and of an ephemeral store;
      *             {@code spelling/seed/17}: numbers, base64 and parts of URLs; {@code script/<json>}: that script or
-     *             corpus entry; {@code tree/<json>}: that corpus entry of a tree
+     *             corpus entry; {@code tree/<json>}: that corpus entry of a tree;
+     *             {@code trees/seed/17}: clients of a tree
      * @return the digest of the complete outcome, 64 lower-case hexadecimal digits
      * @throws IllegalArgumentException when the scenario is unknown
      * @throws IllegalStateException when the structure fails
@@ -57,6 +60,9 @@ public final class Scenarios {
         }
         if (seed == SPELLING.length() && name.startsWith(SPELLING)) {
             return SpellingScenario.digest(number(name, seed + SEED.length()));
+        }
+        if (seed == TREES.length() && name.startsWith(TREES)) {
+            return TreeScenario.digest(number(name, seed + SEED.length()));
         }
         if (name.startsWith(RECORDED)) {
             return recorded(name.substring(RECORDED.length()));

@@ -166,13 +166,13 @@ final class ChangeWriter {
             if (target instanceof Cell cell && hasTarget && cell.node == null && unit(cell).effect == MarkWriter.NONE) {
                 effect(cell, MarkWriter.RENAME, 0, step.name);
             }
-        } else if (!reachable(node)) {
-            // It comes out of a cycle. A reader of the trunk only has to know that the cell is filled afterwards.
-            if (purpose == Purpose.SUMMARY && target instanceof Cell cell && hasTarget && node.exists()
-                    && step.removedAs == null) {
-                effect(cell, MarkWriter.INSERT, step.id, null);
-            }
-        } else if (node.place instanceof Cell source) {
+        } else if (reachable(node)) {
+            step(step, node, hasTarget);
+        }
+    }
+
+    private void step(Step step, Node node, boolean hasTarget) {
+        if (node.place instanceof Cell source) {
             move(step, node, source, hasTarget);
         } else if (node.place instanceof Slot slot && !node.placed()) {
             SlotChange change = slot(slot);
@@ -209,7 +209,9 @@ final class ChangeWriter {
     }
 
     private boolean reachable(Node node) {
-        return node.climb(null, true) == forest.top;
+        Node top = node.climb(null, true);
+        forest.cycleMet |= top == null;
+        return top == forest.top;
     }
 
     private void refresh(@Nullable Node node) {

@@ -21,6 +21,8 @@ final class Forest {
     /** While events are wanted: the places that have been changed, and what they held before. */
     @Nullable
     Map<Place, @Nullable Node> journal;
+    /** Whether a change had to be encoded without a step, because that leads into or out of a cycle. */
+    boolean cycleMet;
     private final Map<String, String> strings = new HashMap<>();
 
     /** Returns one instance for all equal types and field keys, of which there are few. */

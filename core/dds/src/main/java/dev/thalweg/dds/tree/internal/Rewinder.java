@@ -1,6 +1,5 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * nodes are found first, and the forest is changed then. It has no empty cells meanwhile.
  */
 final class Rewinder {
-    /** Stands in for a detached tree that the summary lacks, to keep the positions. */
-    private static final String MISSING = TreeSchema.NULL;
-
     /** A node and where it was: under a name, or else in a slot, or else at an index of an array. */
     private static final class Origin {
         @Nullable
@@ -86,13 +82,17 @@ final class Rewinder {
             }
         }
         for (Origin origin : origins) {
-            Node node = origin.node == null ? Node.leaf(MISSING, JsonNull.NULL) : origin.node;
-            if (origin.array != null) {
+            Node node = origin.node;
+            if (node == null) {
+                if (origin.name == null) {
+                    throw new ProtocolException("the summary lacks a node that a commit has removed or moved");
+                }
+            } else if (origin.array != null) {
                 origin.array.put(origin.index == 0 ? null : origin.array.cells().filled(origin.index - 1), node);
             } else if (origin.slot != null) {
                 forest.set(origin.slot, node, null);
                 forest.set(node, origin.slot, null);
-            } else if (origin.node != null) {
+            } else {
                 forest.set(node, null, origin.name);
             }
         }

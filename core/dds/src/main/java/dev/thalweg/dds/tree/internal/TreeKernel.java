@@ -76,6 +76,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
     private @Nullable StoredSchema watchedSchema;
     /* The applied commit that the channel has not accepted yet. */
     private @Nullable Commit submitting;
+    /* The sequence number up to which the commits of the summary could not be read, and why. */
+    private int unreadUntil;
+    private String unread = "";
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
 
@@ -98,14 +101,25 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
     /**
      * Loads a tree.
      *
-     * @throws ProtocolException if the summary is invalid or of an unknown version
+     * @throws ProtocolException if its schema or its trees are invalid or of an unknown version
      */
     public static TreeKernel load(SummaryNode.Tree summary, DocumentIds ids) throws ProtocolException {
         if (ids.space() == null) {
             throw new ProtocolException(NO_IDS);
         }
+        JsonObject history = TreeSummary.history(summary);
         TreeKernel kernel = new TreeKernel(ids);
-        new TreeSummary(kernel.timeline).read(summary);
+        TreeSummary reader = new TreeSummary(kernel.timeline);
+        reader.readState(summary);
+        try {
+            reader.readHistory(history);
+        } catch (ProtocolException | IllegalStateException e) {
+            // The state is still right, and the commits only matter for operations that are concurrent to them.
+            kernel = new TreeKernel(ids);
+            new TreeSummary(kernel.timeline).readState(summary);
+            kernel.unreadUntil = TreeSummary.lastSequenceNumber(history);
+            kernel.unread = "the commits in the summary of the tree cannot be read: " + e.getMessage();
+        }
         return kernel;
     }
 
@@ -200,6 +214,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
         if (editor != null) {
             editor.run(edits);
             return null;
+        }
+        if (unreadUntil == Commit.NEVER) {
+            throw new IllegalStateException(unread);
         }
         settle();
         tidy();
@@ -315,7 +332,19 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
     }
 
     @Override
+    public @Nullable String prepareSummary(int minimumSequenceNumber) {
+        settled = false;
+        timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
+        if (timeline.minimum < unreadUntil) {
+            return unread;
+        }
+        return new TreeSummary(timeline).complete() ? null
+                : "concurrent moves have put nodes into each other, and not all clients have seen that yet";
+    }
+
+    @Override
     public void restart() {
+        unreadUntil = 0;
         settled = false;
         timeline.restart();
     }
@@ -365,6 +394,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
             Session author = revisions.session(json.string("originatorId"));
             if (author == revisions.local()) {
                 throw new ProtocolException("another client uses the session " + author.uuid);
+            }
+            if (context.referenceSequenceNumber() < unreadUntil) {
+                throw new ProtocolException(unread);
             }
             timeline.show(author, context.referenceSequenceNumber());
             timeline.receive(decode(json, context.referenceSequenceNumber()), context.sequenceNumber());

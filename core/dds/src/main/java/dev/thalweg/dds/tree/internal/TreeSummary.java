@@ -48,7 +48,7 @@ final class TreeSummary {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number != 3 && number != 4 && number != 6 && number != 7) {
-            throw new ProtocolException(what + " has version " + version.toJson() + ", but only 3, 4, 6 and 7 are known");
+            throw new ProtocolException(what + " has version " + version.toJson() + "; known are 3, 4, 6 and 7");
         }
     }
 
@@ -90,6 +90,32 @@ final class TreeSummary {
 
     private static SummaryNode part(String blob, JsonValue json) {
         return new SummaryBuilder().text(".metadata", VERSION).text(blob, json.toJson()).build();
+    }
+
+    /**
+     * Returns whether the commits can be written completely. Fluid's format reaches nodes by paths, and there is none to
+     * nodes that concurrent moves have put into each other.
+     */
+    boolean complete() {
+        timeline.showTrunk(timeline.end());
+        timeline.trim();
+        boolean concurrent = false;
+        boolean cycle = false;
+        for (int i = timeline.start(); i < timeline.end(); i++) {
+            Commit commit = timeline.get(i);
+            concurrent |= commit.reference < commit.sequenceNumber - 1;
+            timeline.showTrunk(i + 1);
+            for (Change change : commit.applied) {
+                for (Step step : change.steps) {
+                    cycle |= step.kind == Step.PLACE && step.node != null && step.node.climb(null, true) == null;
+                }
+            }
+        }
+        forest.cycleMet = cycle;
+        if (concurrent && !cycle) {
+            history();
+        }
+        return !forest.cycleMet;
     }
 
     private JsonValue history() {
@@ -151,11 +177,32 @@ final class TreeSummary {
                 .putIfPresent(METADATA, commit.metadata);
     }
 
-    /** Loads a summary into an empty timeline. */
-    void read(SummaryNode.Tree summary) throws ProtocolException {
+    /** Loads the schema and the trees of a summary into an empty timeline. */
+    void readState(SummaryNode.Tree summary) throws ProtocolException {
         SummaryNode.Tree indexes = folder(summary, INDEXES);
         forest.schema = StoredSchema.read(blob(folder(indexes, SCHEMA), "SchemaString"));
-        JsonObject history = blob(folder(indexes, HISTORY), "String");
+        readForest(folder(indexes, FOREST), blob(folder(indexes, DETACHED), "DetachedFieldIndexBlob"));
+    }
+
+    /** Returns the commits of a summary, undecoded. */
+    static JsonObject history(SummaryNode.Tree summary) throws ProtocolException {
+        return blob(folder(folder(summary, INDEXES), HISTORY), "String");
+    }
+
+    /** Returns the sequence number of the last commit, or {@link Commit#NEVER} if the commits cannot be decoded. */
+    static int lastSequenceNumber(JsonObject history) {
+        try {
+            requireVersion(history, "the summary");
+            JsonArray trunk = history.array("trunk");
+            return trunk.size() == 0 ? 0 : JsonCasts.object(trunk.get(trunk.size() - 1), "commit")
+                    .integer("sequenceNumber", 0, Commit.TRUNK);
+        } catch (ProtocolException e) {
+            return Commit.NEVER;
+        }
+    }
+
+    /** Loads the commits that have led to the state. If that fails, the timeline cannot be used. */
+    void readHistory(JsonObject history) throws ProtocolException {
         requireVersion(history, "the summary");
         List<Commit> trunk = new ArrayList<>();
         List<JsonArray> changesets = new ArrayList<>();
@@ -170,7 +217,6 @@ final class TreeSummary {
                 changesets.add(json.array("change"));
             }
         }
-        readForest(folder(indexes, FOREST), blob(folder(indexes, DETACHED), "DetachedFieldIndexBlob"));
         for (int i = trunk.size() - 1; i >= 0; i--) {
             Rewinder.rewind(changesets.get(i), forest, new Wire(revisions, trunk.get(i)));
         }
