@@ -79,6 +79,7 @@ const sidebar = [
   ], false),
   section("Specifications", [
     page("Wire format", "specifications/wire"),
+    page("SharedTree format", "specifications/tree"),
     page("Presence protocol", "specifications/presence"),
     page("Sync API", "specifications/sync-api"),
     page("File format", "specifications/event-file"),

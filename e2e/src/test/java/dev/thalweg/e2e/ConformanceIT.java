@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.programs.conformance.Conformance;
 import dev.thalweg.testkit.CorpusFiles;
-import dev.thalweg.testkit.Repository;
 import dev.thalweg.testkit.Subject;
 import dev.thalweg.testkit.Subjects;
 import dev.thalweg.testkit.cli.Replays;
@@ -104,7 +103,8 @@ class ConformanceIT {
     /** Returns random scenarios, and the first scripts of the large corpus if it is there. */
     private static List<String> trees() throws IOException {
         List<String> names = seeds("trees");
-        Path corpus = Repository.data().resolve("fluid-corpora/sharedTree.jsonl.gz");
+        Path corpus = ROOT.resolve(System.getProperty("thalweg.data", "../shared/data"))
+                .resolve("fluid-corpora/sharedTree.jsonl.gz");
         if (Files.exists(corpus)) {
             try (BufferedReader lines = CorpusFiles.open(corpus)) {
                 lines.lines().limit(Integer.getInteger("thalweg.tree.scripts", 20))

@@ -76,7 +76,7 @@ final class TreeReplica extends OpenHost {
         sequenceNumber = context.sequenceNumber();
         processing = true;
         for (Sent sent : operations) {
-            if (own && pending.pollFirst() != sent) {
+            if (own && !sent.equals(pending.pollFirst())) {
                 throw new IllegalStateException("message " + sequenceNumber + " acknowledges another operation");
             }
             if (sent.allocation() != null) {

@@ -17,6 +17,7 @@ final class Retention {
     final Set<Commit> retained = new HashSet<>();
     private final Timeline timeline;
     private int survivors;
+    private int sweptAt;
     private int search;
     private int oldest;
 
@@ -24,9 +25,10 @@ final class Retention {
         this.timeline = timeline;
     }
 
-    /** Returns whether so many revisions were added that {@link #sweep} takes constant time for each. */
+    /** Returns whether so many commits came or went that {@link #sweep} takes constant time for each. */
     boolean due() {
-        return timeline.revisions.all().size() > 2 * survivors + MIN_GARBAGE;
+        return timeline.revisions.all().size() > 2 * survivors + MIN_GARBAGE
+                || timeline.start() - sweptAt > survivors / 2 + MIN_GARBAGE;
     }
 
     /** Returns the revisions that the trunk uses. The forest must show all of it. */
@@ -65,6 +67,7 @@ final class Retention {
         }
         timeline.revisions.keep(kept, unused);
         survivors = kept.size();
+        sweptAt = timeline.start();
     }
 
     private void free(Name name) {
