@@ -87,6 +87,16 @@ await assert.rejects(new ThalwegClient(bob.own).open("board", schema), noAccess)
 await assert.rejects(openText("notes", bob.own), noAccess);
 console.log("removal");
 
+const listed = (id, role) => ({ id, role, service: id === "board", localFirst: id === "notes" });
+const first = await new ThalwegClient(ada.own).documents({ limit: 1 });
+assert.deepEqual(first, { documents: [listed("board", "member")], next: "board" });
+assert.deepEqual(await new ThalwegClient(ada.own).documents({ after: first.next }), { documents: [listed("notes", "member")] });
+await assert.rejects(new ThalwegClient(ada.own).documents({ limit: 0 }), /at least 1/);
+await assert.rejects(new ThalwegClient(bob.own).documents(), noAccess);
+await members("PUT", `/../documents/notes/members/${bobsId}`, { role: "viewer" });
+assert.deepEqual(await new ThalwegClient(bob.own).documents(), { documents: [listed("notes", "viewer")] });
+console.log("documents");
+
 for (const [thrown, expected] of [[{ canRetry: false }, noAccess], [{ retryable: false, status: 401 }, { status: 401 }],
     [{ canRetry: false, statusCode: 410 }, { status: 0 }], [{ statusCode: 403, retryAfterSeconds: 2 }, { retryable: true, retryAfterMillis: 2000 }]]) {
     const fetchToken = () => Promise.reject(Object.assign(new Error("refused"), thrown));

@@ -33,7 +33,7 @@ class AccountsIT {
             assertThat(ProcessCommand.of("node", "rights.mjs", MODULES, service.address(),
                     Samples.install("e2e/stock").toAbsolutePath().toString(), AccountsService.KEY,
                     AccountsService.PASSWORD).folder(ROOT.resolve("e2e/module")).limit(Duration.ofMinutes(3)).run()
-                    .lines()).containsExactly("viewer", "demotion", "removal", "errors of providers");
+                    .lines()).containsExactly("viewer", "demotion", "removal", "documents", "errors of providers");
         }
     }
 

@@ -5,7 +5,6 @@ import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,16 +72,7 @@ public interface BlockingJournal extends AutoCloseable {
 
     /** Returns a sorted page of these streams, as {@link dev.thalweg.replication.Journal} describes. */
     default List<String> streams(String prefix, String after, int limit) throws IOException {
-        TreeSet<String> first = new TreeSet<>();
-        for (String name : streams(prefix)) {
-            if (name.compareTo(after) > 0 && (first.size() < limit || limit > 0 && name.compareTo(first.last()) < 0)) {
-                first.add(name);
-                if (first.size() > limit) {
-                    first.pollLast();
-                }
-            }
-        }
-        return List.copyOf(first);
+        return streams(prefix).stream().filter(name -> name.compareTo(after) > 0).sorted().limit(limit).toList();
     }
 
     @Override

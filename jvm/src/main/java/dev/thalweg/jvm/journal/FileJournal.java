@@ -18,7 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** Stores streams in a directory, in one append-only file. */
@@ -48,7 +49,7 @@ public final class FileJournal implements BlockingJournal {
     private final FileChannel lock;
     private final long compactFrom;
     /* Replaced together with the channel, under the lock of this object. */
-    private Map<String, StreamIndex> streams = new ConcurrentHashMap<>();
+    private NavigableMap<String, StreamIndex> streams = new ConcurrentSkipListMap<>();
     private FileChannel channel;
     private int generation;
     private long end;
@@ -359,7 +360,7 @@ public final class FileJournal implements BlockingJournal {
         Path unfinished = folder.resolve(NAME + "new");
         FileChannel fresh = FileChannel.open(unfinished, StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        Map<String, StreamIndex> moved = new ConcurrentHashMap<>();
+        NavigableMap<String, StreamIndex> moved = new ConcurrentSkipListMap<>();
         Appender file = new Appender(fresh, 0);
         long needed = 0;
         for (Map.Entry<String, StreamIndex> entry : streams.entrySet()) {
@@ -497,8 +498,15 @@ public final class FileJournal implements BlockingJournal {
 
     @Override
     public List<String> streams(String prefix) throws IOException {
+        return streams(prefix, "", Integer.MAX_VALUE);
+    }
+
+    @Override
+    public List<String> streams(String prefix, String after, int limit) throws IOException {
         requireWhole();
-        return streams.keySet().stream().filter(name -> name.startsWith(prefix)).toList();
+        boolean continues = after.compareTo(prefix) >= 0;
+        return streams.tailMap(continues ? after : prefix, !continues).keySet().stream()
+                .takeWhile(name -> name.startsWith(prefix)).limit(limit).toList();
     }
 
     private void requireWhole() throws IOException {

@@ -55,6 +55,10 @@ interface JournalCall {
         return (journal, answer) -> journal.delete(stream, extent(answer));
     }
 
+    static JournalCall streams(String prefix, String after, int limit) {
+        return (journal, answer) -> journal.streams(prefix, after, limit, outcome(answer, JournalCall::spelled));
+    }
+
     static JournalCall streams(String prefix) {
         return (journal, answer) -> journal.streams(prefix, outcome(answer, JournalCall::spelled));
     }

@@ -173,6 +173,8 @@ public final class JournalContract {
                 .answers("0..0", save("list/\uFF5E", 0, "5")).answers("0..1", append("list/😀", 0, "6"))
                 .answers("0..1", append("listing", 0, "7")).reopened()
                 .answers("list/A list/a list/Ä list/" + HOSTILE + " list/😀 list/\uFF5E", streams("list/"))
+                .answers("list/A list/a", streams("list/", "", 2)).answers("list/Ä", streams("list/", "list/a", 1))
+                .answers("list/a", streams("list/a", "list/", 9)).answers("", streams("list/", "list0", 9))
                 .answers("list/" + HOSTILE, streams("list/ü")).answers("", streams("list_"))
                 .answers("", streams("LIST")).answers("1:" + HOSTILE, read("list/" + HOSTILE, 0, 9))
                 .answers("1:4", read("list/A", 0, 9)));
