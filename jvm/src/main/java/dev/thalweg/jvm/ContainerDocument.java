@@ -16,6 +16,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Attendee;
@@ -156,6 +157,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             case SharedCell cell -> undo.track(cell);
             case SharedString string -> undo.track(string);
             case SharedMatrix matrix -> undo.track(matrix);
+            case SharedTree tree -> undo.track(tree);
             case SharedCounter counter -> undo.track(counter);
             case SharedOrMap map -> undo.track(map);
             default -> () -> {
