@@ -8,6 +8,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.tree.SharedTree;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,11 @@ public final class DocumentType<T> {
         /** Returns an OR-map whose registers have one type. */
         public <V> TypedMap<V> registers(String key, Codec<V> codec) {
             return TypedMap.over(object(key, SharedOrMap.REGISTER), codec);
+        }
+
+        /** Returns a tree whose root has a type. */
+        public <V> TypedTree<V> tree(String key, TreeType<V> type) {
+            return TypedTree.over(object(key, SharedTree.TYPE), type);
         }
 
         /** Returns a cell whose value has one type. */

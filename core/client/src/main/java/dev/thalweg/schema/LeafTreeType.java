@@ -1,0 +1,32 @@
+package dev.thalweg.schema;
+
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.json.ProtocolException;
+import java.util.List;
+
+/** Values that are stored as leaves. */
+final class LeafTreeType<T> extends TreeType<T> {
+    private final Codec<T> codec;
+
+    LeafTreeType(Class<T> values, Codec<T> codec, List<String> names) {
+        super(values, names);
+        this.codec = codec;
+    }
+
+    @Override
+    TreeContent encode(T value) {
+        return TreeContent.of(codec.encode(value));
+    }
+
+    @Override
+    T decode(TreeNode node) {
+        TreeNode parent = node.parent();
+        String key = node.key();
+        try {
+            return codec.decode(node.value(), key != null ? key : parent != null ? parent.type() : "the root");
+        } catch (ProtocolException e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package dev.thalweg.schema;
+
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Values that are stored as objects. */
+final class ObjectTreeType<O> extends TreeType<O> {
+    private final String name;
+    private final Function<Fields<O>, Function<TreeNode, O>> declaration;
+    /* Immutable, so threads that race for it do no harm. */
+    private @Nullable Declared<O> declared;
+
+    private record Declared<O>(List<Member<O, ?>> members, Function<TreeNode, O> make) {}
+
+    /** A field. */
+    record Member<O, V>(String key, FieldSchema.Kind kind, TreeType<V> type, Function<O, @Nullable V> getter) {
+        @Nullable
+        V read(TreeNode node) {
+            TreeNode child = node.get(key);
+            return child == null ? null : type.read(child);
+        }
+
+        V require(TreeNode node) {
+            V value = read(node);
+            if (value == null) {
+                throw new IllegalStateException("the node of type " + node.type() + " has no \"" + key + "\"");
+            }
+            return value;
+        }
+
+        void update(TreeNode node, O before, O after) {
+            if (kind != FieldSchema.Kind.IDENTIFIER) {
+                type.updateChild(node, key, getter.apply(before), getter.apply(after));
+            }
+        }
+    }
+
+    ObjectTreeType(String name, Class<O> values, Function<Fields<O>, Function<TreeNode, O>> declaration) {
+        super(values, List.of(name));
+        this.name = name;
+        this.declaration = declaration;
+    }
+
+    @Override
+    TreeContent encode(O value) {
+        Map<String, TreeContent> fields = new LinkedHashMap<>();
+        for (Member<O, ?> member : declared().members()) {
+            Object child = member.getter().apply(value);
+            if (child != null) {
+                fields.put(member.key(), member.type().checkedContent(child));
+            } else if (member.kind() == FieldSchema.Kind.REQUIRED) {
+                throw new IllegalArgumentException("\"" + member.key() + "\" in " + name + " is required");
+            }
+        }
+        return new TreeContent.Fields(name, fields);
+    }
+
+    @Override
+    O decode(TreeNode node) {
+        return declared().make().apply(node);
+    }
+
+    @Override
+    NodeSchema nodeSchema() {
+        Map<String, FieldSchema> fields = new LinkedHashMap<>();
+        for (Member<O, ?> member : declared().members()) {
+            fields.put(member.key(), new FieldSchema(member.kind(), member.type().names));
+        }
+        return new NodeSchema.ObjectNode(fields);
+    }
+
+    @Override
+    List<TreeType<?>> parts() {
+        List<TreeType<?>> parts = new ArrayList<>();
+        for (Member<O, ?> member : declared().members()) {
+            parts.add(member.type());
+        }
+        return parts;
+    }
+
+    @Override
+    @Nullable
+    TreeType<?> child(@Nullable String key) {
+        for (Member<O, ?> member : declared().members()) {
+            if (member.key().equals(key)) {
+                return member.type();
+            }
+        }
+        return null;
+    }
+
+    @Override
+    boolean update(TreeNode node, O before, O after) {
+        for (Member<O, ?> member : declared().members()) {
+            if (member.kind() == FieldSchema.Kind.IDENTIFIER) {
+                Object id = member.getter().apply(after);
+                if (id == null || !id.equals(member.getter().apply(before))) {
+                    return false;
+                }
+            }
+        }
+        for (Member<O, ?> member : declared().members()) {
+            member.update(node, before, after);
+        }
+        return true;
+    }
+
+    private Declared<O> declared() {
+        Declared<O> known = declared;
+        if (known == null) {
+            Fields<O> fields = new Fields<>();
+            Function<TreeNode, O> make = declaration.apply(fields);
+            known = new Declared<>(List.copyOf(fields.members), make);
+            declared = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,176 @@
+package dev.thalweg.schema;
+
+import dev.thalweg.dds.tree.TreeNode;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link TreeNode} whose value has a {@link TreeType}. It follows the node wherever that is moved, and always shows
+ * its current state. Views of the same node are equal.
+ *
+ * @param <T> the value
+ */
+public final class TypedNode<T> {
+    private final TreeNode node;
+    private final TreeType<T> type;
+
+    TypedNode(TreeNode node, TreeType<T> type) {
+        this.node = node;
+        this.type = type;
+    }
+
+    /**
+     * Returns a typed view of a node.
+     *
+     * @throws IllegalStateException if the node has another type
+     */
+    public static <T> TypedNode<T> over(TreeNode node, TreeType<T> type) {
+        type.requireFits(node);
+        return new TypedNode<>(node, type);
+    }
+
+    /** Returns the node, for its parent, status and events. */
+    public TreeNode node() {
+        return node;
+    }
+
+    /**
+     * Returns a copy of the node and all its descendants.
+     *
+     * @throws IllegalStateException if one of them has a type that the program does not know
+     */
+    public T value() {
+        return type.read(node);
+    }
+
+    /**
+     * Edits the parts in which a new value differs from the current one, as one transaction. Concurrent edits of other
+     * fields and keys stay. In a list, the elements from the first to the last difference are replaced by new nodes.
+     *
+     * @param change gets the current value and returns the new one
+     * @throws IllegalArgumentException if this is a leaf, if the new value has another type or identifier, or if it
+     *                                  violates the stored schema
+     */
+    public void update(UnaryOperator<T> change) {
+        T before = value();
+        T after = change.apply(before);
+        if (before.equals(after)) {
+            return;
+        }
+        node.tree().transaction(() -> {
+            if (!type.valueClass.isInstance(after) || !type.update(node, before, after)) {
+                throw new IllegalArgumentException("a node of type " + node.type() + " cannot become " + after
+                        + ": replace it in its parent");
+            }
+        });
+    }
+
+    /** Returns whether the value is an instance of a class. It is false for types that the program does not know. */
+    public boolean is(Class<?> values) {
+        TreeType<? extends T> variant = type.variant(node);
+        return variant != null && values.isAssignableFrom(variant.valueClass);
+    }
+
+    /**
+     * Returns this node with a more specific type.
+     *
+     * @throws IllegalStateException unless it {@link #is} of that class
+     */
+    @SuppressWarnings("unchecked") // Values that are written are checked by their class.
+    public <S> TypedNode<S> as(Class<S> values) {
+        if (!is(values)) {
+            throw new IllegalStateException("the node of type " + node.type() + " is no " + values.getName());
+        }
+        return new TypedNode<>(node, (TreeType<S>) variant());
+    }
+
+    /**
+     * Returns the child under a key of an object or a map, or null if there is none.
+     *
+     * @throws IllegalArgumentException if the type has no such field
+     * @throws IllegalStateException    if the child is not of that class
+     */
+    public <V> @Nullable TypedNode<V> get(String key, Class<V> values) {
+        TypedNode<?> child = child(key);
+        return child == null ? null : child.as(values);
+    }
+
+    /**
+     * Puts a new node under a key of an object or a map. Of concurrent edits of a key, the last one wins.
+     *
+     * @param value null to clear an optional field or remove an entry
+     * @throws IllegalArgumentException if the type has no such field, or the field cannot have the value
+     */
+    public void set(String key, @Nullable Object value) {
+        TreeType<?> child = childType(key);
+        if (value == null) {
+            node.remove(key);
+        } else {
+            node.set(key, child.checkedContent(value));
+        }
+    }
+
+    /**
+     * Returns this node as an array.
+     *
+     * @param elements the class that the type declares for the elements
+     * @throws IllegalArgumentException if this is no array of that class
+     */
+    @SuppressWarnings("unchecked") // The class is that of the type.
+    public <E> TypedArrayNode<E> array(Class<E> elements) {
+        TreeType<?> child = variant().child(null);
+        if (child == null || child.valueClass != elements) {
+            throw new IllegalArgumentException(node.type() + " is no array of " + elements.getName());
+        }
+        return new TypedArrayNode<>(node, (TreeType<E>) child);
+    }
+
+    /**
+     * Returns the array under a key of an object or a map.
+     *
+     * @param elements the class that the type declares for the elements
+     * @throws IllegalArgumentException if the key has no array of that class
+     */
+    public <E> TypedArrayNode<E> array(String key, Class<E> elements) {
+        TypedNode<?> child = child(key);
+        if (child == null) {
+            throw new IllegalArgumentException("the node of type " + node.type() + " has no \"" + key + "\"");
+        }
+        return child.array(elements);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TypedNode<?> typed && typed.node == node;
+    }
+
+    @Override
+    public int hashCode() {
+        return node.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return node.toString();
+    }
+
+    private TreeType<?> variant() {
+        type.requireFits(node);
+        return Objects.requireNonNull(type.variant(node));
+    }
+
+    private TreeType<?> childType(String key) {
+        TreeType<?> child = variant().child(key);
+        if (child == null) {
+            throw new IllegalArgumentException(node.type() + " has no field \"" + key + "\"");
+        }
+        return child;
+    }
+
+    private @Nullable TypedNode<?> child(String key) {
+        TreeType<?> childType = childType(key);
+        TreeNode child = node.get(key);
+        return child == null ? null : new TypedNode<>(child, childType);
+    }
+}

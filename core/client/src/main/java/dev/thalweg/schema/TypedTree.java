@@ -1,0 +1,62 @@
+package dev.thalweg.schema;
+
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeNode;
+
+/**
+ * A {@link SharedTree} whose root has a {@link TreeType}. The type need not match the whole stored schema: each node is
+ * checked when it is read, and each edit is checked against the stored schema.
+ *
+ * @param <T> the value of the root
+ */
+public final class TypedTree<T> {
+    private final SharedTree tree;
+    private final TreeType<T> type;
+
+    private TypedTree(SharedTree tree, TreeType<T> type) {
+        this.tree = tree;
+        this.type = type;
+    }
+
+    /** Returns a typed view of a tree. */
+    public static <T> TypedTree<T> over(SharedTree tree, TreeType<T> type) {
+        return new TypedTree<>(tree, type);
+    }
+
+    /** Returns the tree, for transactions and events. */
+    public SharedTree tree() {
+        return tree;
+    }
+
+    /**
+     * Stores the schema of the type and the first value, as {@link SharedTree#initialize} does.
+     *
+     * @throws IllegalStateException if the tree is initialized
+     */
+    public void initialize(T root) {
+        tree.initialize(type.schema(), type.content(root));
+    }
+
+    /**
+     * Stores the schema of the type if it allows more than the stored one, as {@link SharedTree#upgradeSchema} does.
+     *
+     * @throws IllegalArgumentException if the stored schema allows something that the type does not
+     */
+    public void upgradeSchema() {
+        tree.upgradeSchema(type.schema());
+    }
+
+    /**
+     * Returns the root.
+     *
+     * @throws IllegalStateException if there is none, or it has another type
+     */
+    public TypedNode<T> root() {
+        TreeNode root = tree.root();
+        if (root == null) {
+            throw new IllegalStateException(
+                    "tree " + tree.id() + (tree.initialized() ? " has no root" : " is not initialized"));
+        }
+        return TypedNode.over(root, type);
+    }
+}

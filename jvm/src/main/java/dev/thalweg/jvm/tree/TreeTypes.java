@@ -1,0 +1,191 @@
+package dev.thalweg.jvm.tree;
+
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.RecordClass;
+import dev.thalweg.schema.Codecs;
+import dev.thalweg.schema.TreeType;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the {@link TreeType} of records and sealed interfaces, with the names that Fluid's {@code SchemaFactory} gives
+ * the same types. They can be recursive.
+ *
+ * <ul>
+ * <li>A record is an object, and a sealed interface is one of its records.
+ * <li>A {@code List} is an array, and a {@code Map} with string keys is a map; see {@link TypeName}.
+ * <li>{@code String} and enums are strings. {@code double}, {@code int}, {@code long} and their classes are numbers; a
+ * {@code long} must be less than 2<sup>53</sup> in magnitude. {@code boolean} and {@link Handle} are leaves, too, and
+ * {@link JsonValue} is any leaf.
+ * <li>A component is an optional field if it is an {@code Optional} or has an annotation named {@code Nullable}. See also
+ * {@link Identifier} and {@link StoredKey}.
+ * </ul>
+ */
+public final class TreeTypes {
+    private static final double MAX_SAFE_INTEGER = (1L << 53) - 1;
+    private static final TreeType<Integer> INTEGER = TreeType.leaf(Integer.class,
+            Codecs.integer(Integer.MIN_VALUE, Integer.MAX_VALUE), TreeSchema.NUMBER);
+    private static final TreeType<Long> LONG = TreeType.leaf(Long.class,
+            Codecs.NUMBER.mapped(number -> (long) requireWhole(number), number -> requireWhole(number)),
+            TreeSchema.NUMBER);
+    private static final Map<Class<?>, TreeType<?>> LEAVES = Map.ofEntries(Map.entry(String.class, TreeType.STRING),
+            Map.entry(double.class, TreeType.NUMBER), Map.entry(Double.class, TreeType.NUMBER),
+            Map.entry(int.class, INTEGER), Map.entry(Integer.class, INTEGER), Map.entry(long.class, LONG),
+            Map.entry(Long.class, LONG), Map.entry(boolean.class, TreeType.BOOL),
+            Map.entry(Boolean.class, TreeType.BOOL), Map.entry(Handle.class, TreeType.HANDLE),
+            Map.entry(JsonValue.class, TreeType.LEAF));
+
+    /* The records by scope and class, so that a recursive record refers to its own type. */
+    private final Map<List<Object>, TreeType<?>> records = new ConcurrentHashMap<>();
+
+    private TreeTypes() {}
+
+    /**
+     * Returns the type of a record, a sealed interface or a leaf.
+     *
+     * @param scope the argument of Fluid's {@code SchemaFactory}
+     * @throws IllegalArgumentException if a component cannot be stored, or two different types have the same name
+     */
+    public static <T> TreeType<T> of(String scope, Class<T> values) {
+        return checked(new TreeTypes().ofClass(scope, values, "a tree"));
+    }
+
+    /**
+     * Returns the type of an array with a name, for a root.
+     *
+     * @param scope the argument of Fluid's {@code SchemaFactory}
+     * @param name  without the scope
+     * @throws IllegalArgumentException as {@link #of} does
+     */
+    public static <E> TreeType<List<E>> array(String scope, String name, Class<E> elements) {
+        return checked(TreeType.array(scope + "." + name, of(scope, elements)));
+    }
+
+    private static <T> TreeType<T> checked(TreeType<T> type) {
+        TreeSchema unused = type.schema();
+        return type;
+    }
+
+    private static double requireWhole(double number) {
+        if (number != Math.rint(number) || Math.abs(number) > MAX_SAFE_INTEGER) {
+            throw new IllegalArgumentException(number + " is not a whole number of less than 2^53 in magnitude");
+        }
+        return number;
+    }
+
+    @SuppressWarnings("unchecked") // The tables map each class to its own type.
+    private <T> TreeType<T> ofClass(String scope, Class<T> values, String where) {
+        if (LEAVES.containsKey(values)) {
+            return (TreeType<T>) LEAVES.get(values);
+        }
+        if (values.isEnum()) {
+            return TreeType.leaf(values,
+                    Codecs.choice(List.of(values.getEnumConstants()), constant -> ((Enum<?>) constant).name()),
+                    TreeSchema.STRING);
+        }
+        if (values.isRecord()) {
+            return (TreeType<T>) records.computeIfAbsent(List.of(scope, values), key -> ofRecord(scope, values));
+        }
+        if (values.isInterface() && values.isSealed()) {
+            List<TreeType<? extends T>> types = new ArrayList<>();
+            RecordClass.implementations(values).forEach(each -> types.add(ofClass(scope, each, values.getName())));
+            return TreeType.oneOf(values, types);
+        }
+        throw unsupported(values.getName(), where);
+    }
+
+    private <R> TreeType<R> ofRecord(String outer, Class<R> values) {
+        TypeName name = values.getAnnotation(TypeName.class);
+        String scope = scope(outer, name);
+        RecordClass<R> record = new RecordClass<>(values);
+        return TreeType.object(scope + "." + (name == null ? values.getSimpleName() : name.value()), values, fields -> {
+            List<Function<TreeNode, @Nullable Object>> readers = new ArrayList<>();
+            for (int i = 0; i < record.components().size(); i++) {
+                int index = i;
+                readers.add(declare(scope, fields, record.components().get(i), value -> record.get(value, index)));
+            }
+            return node -> {
+                @Nullable
+                Object[] components = new Object[readers.size()];
+                for (int i = 0; i < components.length; i++) {
+                    components[i] = readers.get(i).apply(node);
+                }
+                return record.create(components);
+            };
+        });
+    }
+
+    @SuppressWarnings("NullAway") // A required field rejects null itself.
+    private <R> Function<TreeNode, @Nullable Object> declare(String scope, TreeType.Fields<R> fields,
+            RecordComponent component, Function<R, @Nullable Object> getter) {
+        StoredKey stored = component.getAnnotation(StoredKey.class);
+        String key = stored == null ? component.getName() : stored.value();
+        String where = component.getDeclaringRecord().getName() + "." + component.getName();
+        AnnotatedType type = component.getAnnotatedType();
+        if (component.isAnnotationPresent(Identifier.class)) {
+            if (component.getType() != String.class) {
+                throw new IllegalArgumentException("the identifier " + where + " must be a String");
+            }
+            return fields.identifier(key, value -> (String) getter.apply(value))::apply;
+        }
+        if (component.getType() == Optional.class && type instanceof AnnotatedParameterizedType optional) {
+            return fields.optional(key, ofUse(scope, optional.getAnnotatedActualTypeArguments()[0], where),
+                    value -> getter.apply(value) instanceof Optional<?> present ? present.orElse(null) : null)
+                    .andThen(Optional::ofNullable);
+        }
+        return RecordClass.isNullable(component) && !component.getType().isPrimitive()
+                ? fields.optional(key, ofUse(scope, type, where), getter)
+                : fields.required(key, ofUse(scope, type, where), getter);
+    }
+
+    @SuppressWarnings("unchecked") // The type gets only values of the component for which it was derived.
+    private TreeType<Object> ofUse(String outer, AnnotatedType type, String where) {
+        TypeName name = type.getAnnotation(TypeName.class);
+        if (type.getType() instanceof Class<?> values) {
+            if (name != null) {
+                throw new IllegalArgumentException("@TypeName belongs on a List, a Map or the declaration of a record,"
+                        + " but is on " + where);
+            }
+            return (TreeType<Object>) ofClass(outer, values, where);
+        }
+        return (TreeType<Object>) ofCollection(scope(outer, name), name, type, where);
+    }
+
+    private TreeType<?> ofCollection(String scope, @Nullable TypeName name, AnnotatedType type, String where) {
+        if (type instanceof AnnotatedParameterizedType generic && type.getType() instanceof ParameterizedType raw) {
+            AnnotatedType[] arguments = generic.getAnnotatedActualTypeArguments();
+            if (raw.getRawType() == List.class) {
+                TreeType<Object> elements = ofUse(scope, arguments[0], where);
+                return name == null ? TreeType.unnamedArray(scope, elements)
+                        : TreeType.array(scope + "." + name.value(), elements);
+            }
+            if (raw.getRawType() == Map.class && arguments[0].getType() == String.class) {
+                TreeType<Object> values = ofUse(scope, arguments[1], where);
+                return name == null ? TreeType.unnamedMap(scope, values)
+                        : TreeType.map(scope + "." + name.value(), values);
+            }
+        }
+        throw unsupported(type.getType().getTypeName(), where);
+    }
+
+    private static String scope(String outer, @Nullable TypeName name) {
+        return name == null || name.scope().isEmpty() ? outer : name.scope();
+    }
+
+    private static IllegalArgumentException unsupported(String type, String where) {
+        return new IllegalArgumentException(type + " cannot be stored in " + where + ": use a record, a sealed interface,"
+                + " a List, a Map with String keys, an enum, String, double, int, long, boolean, Handle or JsonValue");
+    }
+}
