@@ -119,9 +119,9 @@ class RevocationTest {
         try (Wire other = Wire.open(second, Wire.PROTOCOLS.get(0), tenant.id, PLAN, others)) {
             make(change, tenant, user);
 
-            read(first, tenant.id, token).is(change.status);
+            String reason = read(first, tenant.id, token).is(change.status).string("message");
             for (Wire wire : wires) {
-                wire.awaitClosed();
+                wire.awaitClosed(reason);
                 wire.close();
             }
             read(second, tenant.id, token).is(change.status);

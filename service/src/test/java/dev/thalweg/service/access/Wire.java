@@ -9,6 +9,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.util.List;
@@ -67,9 +68,9 @@ final class Wire implements AutoCloseable {
         return closed.isDone();
     }
 
-    /** Waits until the service has closed the connection. */
-    void awaitClosed() throws Exception {
-        Tenant.get(closed);
+    /** Waits until the service has closed the connection, and checks the reason if the protocol has one. */
+    void awaitClosed(String reason) throws Exception {
+        assertThat(Tenant.get(closed)).isEqualTo(socket == null ? "" : reason);
     }
 
     private String socketIo(String request) throws Exception {
@@ -126,9 +127,9 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    private void ended(String how) {
-        closed.complete(how);
-        received.add(CLOSED + how);
+    private void ended(int code, String reason) {
+        closed.complete(reason);
+        received.add(CLOSED + code);
     }
 
     private Wire connect(String path) throws Exception {
@@ -149,13 +150,13 @@ final class Wire implements AutoCloseable {
 
                     @Override
                     public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-                        ended(String.valueOf(status));
+                        ended(status, reason);
                         return null;
                     }
 
                     @Override
                     public void onError(WebSocket from, Throwable error) {
-                        ended(error.toString());
+                        ended(0, error.toString());
                     }
                 }));
         return this;
@@ -175,8 +176,14 @@ final class Wire implements AutoCloseable {
                     List<String> packets = error != null ? List.of() : List.of(response.body().split("\u001e", -1));
                     received.addAll(packets);
                     if (error != null || response.statusCode() != 200 || packets.contains("1")) {
-                        ended("polling");
+                        // A request that comes too late for the packet that closes the session gets the status 400.
+                        ended(0, error != null ? error.toString() : "");
                     } else {
+                        if (packets.contains("2")) {
+                            // Otherwise the missing response to a ping could close the connection.
+                            var unusedPong = Node.HTTP.sendAsync(HttpRequest.newBuilder(node.uri(polled))
+                                    .POST(BodyPublishers.ofString("3")).build(), BodyHandlers.discarding());
+                        }
                         poll();
                     }
                 });
