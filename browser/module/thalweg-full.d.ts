@@ -6,4 +6,5 @@ export * from "./thalweg.js";
 export * from "./thalweg-matrix.js";
 export * from "./thalweg-string.js";
 export * from "./thalweg-text.js";
+export * from "./thalweg-tree.js";
 export type { Attributes, Edit } from "./thalweg-local.js";

@@ -13,9 +13,9 @@ async function exported() {
     const names = new Set();
     for (const [name, value] of Object.entries(all)) {
         names.add(name);
-        for (const [member, found] of Object.entries(Object.getOwnPropertyDescriptors(value))) {
+        for (const member of Object.getOwnPropertyNames(value)) {
             if (!["length", "name", "prototype"].includes(member)) {
-                names.add(spelled(`${name}::${member}`, typeof found.value === "function"));
+                names.add(spelled(`${name}::${member}`, typeof value[member] === "function"));
             }
         }
         for (let at = value.prototype; at && at !== Object.prototype; at = Object.getPrototypeOf(at)) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ProcessCommand;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,20 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void treesInNode() throws Exception {
+        assertThat(run("trees.mjs", "thalweg-full.js")).containsExactly("read", "new nodes", "moves and events",
+                "errors", "transactions and undo", "handles", "unknown tree", "upgrade", "small module");
+    }
+
+    @Test
+    void oneProgramSharesATreeWithFluidsClient() throws Exception {
+        NpmProject.install("e2e/stock");
+        String port = String.valueOf(URI.create(browser.server().address("")).getPort());
+        assertThat(ProcessCommand.of("node", "e2e/stock/module-tree.mjs", "web/target/module/thalweg-full.js", port)
+                .folder(ROOT).run().lines()).containsExactly("Fluid", "Thalweg");
+    }
+
+    @Test
     void bothTextsHaveOneInterface(@TempDir Path folder) throws Exception {
         assertThat(run("collaborative.mjs", "thalweg-full.js", folder.toString())).containsExactly("SharedString",
                 "TextDocument", "store");
@@ -91,7 +107,8 @@ class ModuleDocumentsIT {
         Samples.install(PROJECT);
         assertThat(ProcessCommand
                 .of("node", PROJECT + "/node_modules/typescript/bin/tsc", "--noEmit", "--strict", "--target",
-                        "es2022", "--module", "nodenext", "--moduleResolution", "nodenext", "e2e/module/inferred.ts")
+                        "es2022", "--module", "nodenext", "--moduleResolution", "nodenext", "e2e/module/inferred.ts",
+                        "e2e/module/inferred-tree.ts")
                 .folder(ROOT)
                 .run()).isEmpty();
     }

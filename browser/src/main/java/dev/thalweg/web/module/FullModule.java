@@ -8,7 +8,8 @@ import org.teavm.jso.JSExportClasses;
  * documented in {@code thalweg-full.d.ts}.
  */
 @JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class,
-    JsSharedMatrix.class})
+    JsSharedMatrix.class, JsSharedTree.class, JsTreeView.class, JsTreeConfiguration.class, JsSchemaFactory.class,
+    JsTree.class, JsTreeStatus.class})
 final class FullModule {
     private FullModule() {}
 
@@ -17,5 +18,6 @@ final class FullModule {
     public static void onImport() {
         JsSharedString.register();
         JsSharedMatrix.register();
+        JsSharedTree.register();
     }
 }

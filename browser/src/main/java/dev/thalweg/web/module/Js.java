@@ -190,6 +190,13 @@ final class Js {
     @JSBody(params = "object", script = "return Object.keys(object);")
     static native String[] names(JSObject object);
 
+    /** Returns the length of an array, or -1 for another value. */
+    @JSBody(params = "value", script = "return Array.isArray(value) ? value.length : -1;")
+    static native int length(JSObject value);
+
+    @JSBody(params = {"array", "index"}, script = "return array[index];")
+    static native JSObject element(JSObject array, int index);
+
     /** Returns a new plain object. */
     @JSBody(script = "return {};")
     static native JSObject object();
@@ -272,5 +279,5 @@ final class Js {
             var text = typeof value === 'string' ? JSON.stringify(value)
                 : typeof value === 'number' || value === undefined || value === null ? String(value) : typeof value;
             return text.length > 80 ? text.slice(0, 80) + '…' : text;""")
-    private static native String shown(JSObject value);
+    static native String shown(JSObject value);
 }

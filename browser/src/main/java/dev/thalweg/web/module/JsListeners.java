@@ -44,6 +44,11 @@ final class JsListeners {
         }
     }
 
+    /** Removes all listeners. */
+    void clear() {
+        List.copyOf(entries).forEach(this::remove);
+    }
+
     private void remove(Entry entry) {
         if (entries.remove(entry)) {
             entry.subscription.cancel();

@@ -8,7 +8,6 @@ import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -65,13 +64,13 @@ final class JsSharedMatrix extends JsChannel<MatrixEvent> {
 
     @JSExport
     public void setCells(JSObject rowStart, JSObject colStart, JSObject width, JSObject values) {
-        int count = length(values);
+        int count = Js.length(values);
         if (count < 0) {
             throw new IllegalArgumentException("values must be an array");
         }
         List<@Nullable JsonValue> cells = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            cells.add(cell(element(values, i)));
+            cells.add(cell(Js.element(values, i)));
         }
         matrix.setCells(Js.integer(rowStart, "rowStart"), Js.integer(colStart, "colStart"), Js.integer(width, "width"),
                 cells);
@@ -124,10 +123,4 @@ final class JsSharedMatrix extends JsChannel<MatrixEvent> {
     private static JsonObject lines(String name, MatrixEvent event, double start, double removed, double inserted) {
         return Plain.event(name, event).put("start", start).put("removed", removed).put("inserted", inserted).build();
     }
-
-    @JSBody(params = "value", script = "return Array.isArray(value) ? value.length : -1;")
-    private static native int length(JSObject value);
-
-    @JSBody(params = {"array", "index"}, script = "return array[index];")
-    private static native JSObject element(JSObject array, int index);
 }

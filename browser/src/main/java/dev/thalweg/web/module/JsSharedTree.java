@@ -1,0 +1,80 @@
+package dev.thalweg.web.module;
+
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeEvent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.undo.UndoRedoStackManager;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSClass;
+import org.teavm.jso.JSExport;
+import org.teavm.jso.JSObject;
+import org.teavm.jso.JSProperty;
+
+/** The JavaScript class {@code SharedTree}. */
+@JSClass(name = "SharedTree")
+final class JsSharedTree extends JsChannel<TreeEvent> {
+    private final SharedTree tree;
+    private @Nullable ViewSchema derived;
+
+    private JsSharedTree(JsContainer container, SharedTree tree) {
+        super(container, tree);
+        this.tree = tree;
+    }
+
+    /** Adds trees to the data structures of this module. */
+    static void register() {
+        Structures.register(SharedTree.TYPE, JsSharedTree::new, UndoRedoStackManager::track);
+    }
+
+    /** Returns the URL that identifies the type in schemas and documents. */
+    @JSExport
+    public static String type() {
+        return SharedTree.TYPE.attributes().type();
+    }
+
+    @JSExport
+    public JsTreeView viewWith(Object configuration) {
+        if (!(configuration instanceof JsTreeConfiguration given)) {
+            throw new IllegalArgumentException("configuration must be a TreeViewConfiguration");
+        }
+        return new JsTreeView(tree, () -> given.types);
+    }
+
+    @JSExport
+    public JsTreeView view() {
+        return new JsTreeView(tree, () -> {
+            if (derived == null || !derived.stored().equals(tree.schema())) {
+                derived = ViewSchema.derive(tree.schema());
+            }
+            return derived;
+        });
+    }
+
+    @JSExport
+    @JSProperty
+    public JSObject getStoredSchema() {
+        return Js.out(tree.schema().toJson());
+    }
+
+    @JSExport
+    public JSObject toJson() {
+        TreeNode root = tree.root();
+        return Js.out(root == null ? null : root.toJson());
+    }
+
+    @Override
+    JsonObject describe(TreeEvent event) {
+        return plain(event);
+    }
+
+    static JsonObject plain(TreeEvent event) {
+        return Plain.event(switch (event) {
+            case TreeEvent.SchemaChanged ignored -> "schemaChanged";
+            case TreeEvent.RootChanged ignored -> "rootChanged";
+            case TreeEvent.NodeChanged ignored -> "nodeChanged";
+            case TreeEvent.SubtreeChanged ignored -> "treeChanged";
+            case TreeEvent.Committed ignored -> "commitApplied";
+        }, event).build();
+    }
+}

@@ -1,0 +1,72 @@
+// Runs one program with Fluid's client and with thalweg/full on the same documents. Prints who created each.
+// usage: node module-tree.mjs MODULE PORT
+import "./navigator.mjs";
+import assert from "node:assert/strict";
+import { resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { TinyliciousClient } from "@fluidframework/tinylicious-client";
+import * as fluid from "fluid-framework";
+import { WebSocket as webSocket } from "ws";
+
+const [module, port] = process.argv.slice(2);
+const thalweg = await import(pathToFileURL(resolve(module)));
+const theirs = new TinyliciousClient({ connection: { port: Number(port), domain: "http://127.0.0.1" } });
+const ours = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket,
+  tokenProvider: new thalweg.InsecureTokenProvider("12345", "Ada") });
+
+function program(name, { SchemaFactory, SharedTree, Tree, TreeViewConfiguration }, create, get) {
+  const sf = new SchemaFactory("shelf");
+  class Book extends sf.object("Book", { id: sf.identifier, title: sf.required(sf.string, { key: "t" }),
+    lent: sf.optional([sf.boolean, sf.null]), tags: sf.array([sf.string, sf.number]), file: sf.optional(sf.handle) }) {}
+  class Shelf extends sf.arrayRecursive("Shelf", [() => Box, Book]) {}
+  class Box extends sf.objectRecursive("Box", { items: Shelf, sizes: sf.map(sf.number) }) {}
+  const configuration = new TreeViewConfiguration({ schema: Shelf });
+  const schema = { initialObjects: { tree: SharedTree } };
+  const show = (node) => Tree.is(node, Book) ? [node.id, node.title, node.lent, [...node.tags]]
+    : [node.items.map(show), Object.fromEntries(node.sizes)];
+  return {
+    name,
+    async open(id) {
+      this.container = await (id === undefined ? create(schema) : get(id, schema));
+      this.view = this.container.initialObjects.tree.viewWith(configuration);
+    },
+    initialize() { this.view.initialize([new Box({ items: new Shelf([]), sizes: {} })]); },
+    edit() {
+      const { root } = this.view;
+      const box = root.find((item) => Tree.is(item, Box));
+      root.insertAtStart(new Book({ title: name, tags: ["old", 7], lent: null }), { title: "atlas", tags: [] });
+      Tree.runTransaction(root, () => {
+        box.items.moveToEnd(0, root);
+        box.sizes.set(name, 1.5);
+      }, [{ type: "nodeInDocument", node: box }]);
+      root[0].lent = true;
+    },
+    show() { return this.view.root.map(show); },
+  };
+}
+
+const one = program("Fluid", fluid, async (schema) => (await theirs.createContainer(schema, "2")).container,
+  async (id, schema) => (await theirs.getContainer(id, schema, "2")).container);
+const other = program("Thalweg", thalweg, (schema) => ours.createContainer(schema), (id, schema) => ours.getContainer(id, schema));
+const stored = [];
+for (const [creator, guest] of [[one, other], [other, one]]) {
+  await creator.open();
+  creator.initialize();
+  await guest.open(await creator.container.attach());
+  assert.equal(guest.view.compatibility.isEquivalent, true);
+  stored.push(other.container.initialObjects.tree.storedSchema);
+  creator.edit();
+  guest.edit();
+  const complete = (side) => side.view.root.length === 3 && side.view.root[2].items.length === 2
+    && side.view.root[0].lent && side.view.root[1].lent;
+  for (const limit = Date.now() + 60_000; !(complete(one) && complete(other)); await sleep(5)) {
+    assert.ok(Date.now() < limit, "both have all edits");
+  }
+  assert.deepEqual(other.show(), one.show());
+  creator.container.dispose();
+  guest.container.dispose();
+  console.log(creator.name);
+}
+assert.equal(JSON.stringify(stored[1]), JSON.stringify(stored[0]));
+process.exit(0);
