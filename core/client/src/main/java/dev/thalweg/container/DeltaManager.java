@@ -451,6 +451,7 @@ final class DeltaManager {
     private void bridge(@Nullable StoredSummary stored, boolean deleted) {
         int covered = 0;
         int before = last;
+        int disconnectsBefore = disconnects;
         boolean checked = checking;
         if (stored != null) {
             try {
@@ -467,6 +468,10 @@ final class DeltaManager {
                 return;
             }
             receive(SummaryBase.logTail(stored));
+            if (disconnectsBefore != disconnects) {
+                // One of the messages has ended the connection. The next one is checked again.
+                return;
+            }
         }
         boolean progress = last > before || checked && !checking;
         if (checking && !deleted && covered < last && newest <= last) {
