@@ -230,6 +230,11 @@ export const clearStore = (store, options) => {
     clearing = cleared.catch(() => {});
     return cleared;
 };
+// For JsStore.java. The name cannot be that of a local-first document, whose file this program reads.
+clearStore.openDocumentFile = async (store, id) => {
+    await clearing;
+    return openFile(store, `\0${id}`);
+};
 export const connect = (document, url, name, options) => document instanceof TextDocument
     ? DocumentFunctions.connectText(document, url, name, options)
     : DocumentFunctions.connectTables(document, url, name, options);

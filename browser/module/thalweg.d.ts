@@ -167,7 +167,22 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
      * same objects. If one is missing, the promise rejects with status 422 in a read-only client, and with 0 without a connection.
      */
     readonly addMissing?: boolean;
+    /**
+     * Keeps the document and its pending edits on this device: the name of a database in browsers, and a folder in Node.js. A
+     * stored document opens without waiting for the service. The promise rejects with status 412 if the store has edits of
+     * this document for another service. A store is not encrypted: use one for each user.
+     */
+    readonly store?: string | undefined;
 }
+
+/**
+ * Deletes all documents of a store, of both kinds, and closes them in all tabs. Rejects with the status 409, and deletes
+ * nothing, while the store has unsent edits.
+ *
+ * @param store see {@link OpenOptions.store}
+ * @param options with `force`, unsent edits are deleted, too
+ */
+export function clearStore(store: string, options?: { readonly force?: boolean | undefined }): Promise<void>;
 
 /** The schema of documents that are opened without one. */
 export interface RootSchema extends ContainerSchema {
@@ -376,7 +391,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     disconnect(): void;
     /**
      * Closes the document permanently. Pending edits are sent before, for at most five seconds and not while disconnected. All
-     * promises that are pending then reject.
+     * promises that are pending then reject. With a store, it rejects if neither the store nor the service has all edits.
      */
     close(): Promise<void>;
     /** @deprecated Use {@link close}. This method does not send pending edits. */
@@ -421,6 +436,21 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     connected(options?: WaitOptions): Promise<void>;
     /** Resolves once the service has stored all local edits. Rejects if the document is closed or becomes read-only before. */
     synced(options?: WaitOptions): Promise<void>;
+    /** Resolves once the {@link OpenOptions.store} has all local edits. Rejects if it fails, or if there is none. */
+    stored(options?: WaitOptions): Promise<void>;
+    /**
+     * Sets the listener for edits in the store that cannot be sent, including those of earlier openings. An edit stays in the
+     * store until the listener has returned, or until the promise that it returns has resolved.
+     *
+     * @throws if the document has no store
+     */
+    onUnsentEdit(listener: (edit: UnsentEdit) => unknown): void;
+    /**
+     * Sets the listener for a full or damaged store. It also receives earlier failures. The document remains usable.
+     *
+     * @throws if the document has no store
+     */
+    onStoreFailure(listener: (error: Error) => void): void;
     /** @deprecated Use {@link synced}. */
     saved(): Promise<void>;
     /**

@@ -23,6 +23,10 @@
       <artifactId>thalweg-dds</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-replication</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

@@ -203,6 +203,13 @@ final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestEx
         return context;
     }
 
+    /** Starts another browser, whose data stay in a folder. Closing the result ends it. */
+    BrowserContext withProfile(Path profile) {
+        BrowserContext context = SHARED.browsers().launchWithProfile(profile);
+        context.setDefaultTimeout(LIMIT_MILLIS);
+        return context;
+    }
+
     /** Opens the address of a page in another tab of the same browser. */
     Page beside(Page first) {
         Page page = start(first.context(), false).page();

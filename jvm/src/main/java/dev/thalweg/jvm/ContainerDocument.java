@@ -6,6 +6,7 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
+import dev.thalweg.container.StoredContainer;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -18,6 +19,7 @@ import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Attendee;
 import dev.thalweg.presence.Latest;
@@ -42,20 +44,30 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private final DocumentType<T> type;
     private final List<Answer<@Nullable Void>> waiting = new ArrayList<>();
     private final List<Value<?>> values = new ArrayList<>();
+    private final @Nullable StoredContainer stored;
     private Container container;
+    private boolean closingStore;
     /* Whether the user has lost the right to write, and results may still be pending from before. */
     private boolean demoted;
     private UndoRedoStackManager undo;
     private @Nullable Presence presence;
     private @Nullable ServiceAudience audience;
 
-    /** @param container attached; used through this object only */
-    ContainerDocument(JvmPlatform platform, Container container, DocumentType<T> type, Runnable onEnd) {
+    /**
+     * @param container attached; used through this object only
+     * @param stored    keeps the container on the device, or null
+     */
+    ContainerDocument(JvmPlatform platform, Container container, @Nullable StoredContainer stored, DocumentType<T> type,
+            Runnable onEnd) {
         super(platform, container.documentId(), type.in(container), onEnd);
         this.type = type;
         this.container = container;
         undo = new UndoRedoStackManager(container);
+        this.stored = stored;
         observe(container);
+        if (stored != null) {
+            stored.onFailure(this::reportStoreFailure);
+        }
     }
 
     private void observe(Container opened) {
@@ -89,7 +101,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
         Failure failure = replacement.cause() == Replacement.Cause.RECREATED
                 ? Failure.permanent(GONE, "document " + id() + " was deleted, and another one has its id")
                 : continueIn(next);
-        List<Answer<@Nullable Void>> answers = takeWaiting();
+        // With a store, the new container can have pending edits of the previous one.
+        List<Answer<@Nullable Void>> answers = next.dirty() ? List.of() : takeWaiting();
         try {
             report(replacement.unsent(), replacement.cause() == Replacement.Cause.OUTDATED ? null : before, failure);
         } finally {
@@ -117,15 +130,56 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             if (failure != null) {
                 container.dispose();
             }
-            reportUnsent(unsent);
+            if (stored == null) {
+                reportUnsent(unsent);
+            }
             if (lost != null) {
                 reportLost(lost);
             }
         } finally {
-            if (failure != null) {
+            if (failure != null && stored != null) {
+                // A listener for the unsent edits may be set only now.
+                keepReadable(failure);
+                stored.whenClosed(() -> end(failure));
+            } else if (failure != null) {
                 end(failure);
             }
         }
+    }
+
+    @Override
+    void awaitStore(Outcome<Boolean> outcome) {
+        if (stored == null) {
+            super.awaitStore(outcome);
+        } else {
+            stored.whenStored(outcome);
+        }
+    }
+
+    @Override
+    void receiveStoredEdits(Consumer<? super UnsentEdit> listener) {
+        if (stored != null) {
+            stored.onUnsentEdit((edit, received) -> {
+                listener.accept(edit);
+                received.succeeded(true);
+            });
+        }
+    }
+
+    @Override
+    void closeStore(Runnable done) {
+        if (stored == null) {
+            done.run();
+        } else if (!container.disposed()) {
+            closingStore = true;
+            container.dispose();
+            stored.whenClosed(done);
+        }
+    }
+
+    @Override
+    @Nullable Failure loss() {
+        return stored == null ? null : stored.loss();
     }
 
     /* Returns why it is impossible, or null. What could be undone before cannot be undone any more. */
@@ -173,7 +227,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
                 }
             }
             case ContainerEvent.Closed closed -> {
-                if (!ended()) {
+                if (!ended() && !closingStore) {
                     if (closed.failure().code() == FORBIDDEN) {
                         keepReadable(closed.failure());
                     }

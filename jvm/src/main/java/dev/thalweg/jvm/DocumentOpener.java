@@ -4,6 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
+import dev.thalweg.container.StoredContainer;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -49,20 +50,48 @@ final class DocumentOpener {
         this.settings = settings;
     }
 
-    /** Opens a document. If there is none and {@code first} is not null, creates it. */
+    /**
+     * Opens a document. If there is none and {@code first} is not null, creates it.
+     *
+     * @param store the folder in which it is kept, or null
+     */
     <T> CompletableFuture<SharedDocument<T>> open(String idOrUrl, DocumentType<T> type,
-            @Nullable Consumer<? super T> first) {
+            @Nullable Consumer<? super T> first, @Nullable Path store) {
         DocumentUrl url = settings.locate(idOrUrl);
         ContainerServices services = services(url.endpoint());
-        return ask(outcome -> {
-            Outcome<Container> loaded = Outcome.then(outcome,
-                    container -> outcome.succeeded(opened(container, type)));
+        Consumer<Outcome<Container>> online = loaded -> {
             if (first == null) {
                 Container.load(services, url.documentId(), type.schema(), loaded);
             } else {
                 NamedDocuments.open(services, url.documentId(), type.schema(),
                         created -> first.accept(type.in(created)), loaded);
             }
+        };
+        if (store == null) {
+            return ask(outcome -> online
+                    .accept(Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
+        }
+        return ask(outcome -> inStore(url, () -> folder(store.toAbsolutePath().normalize()), outcome,
+                folder -> StoredContainer.open(folder.store(), url, services, type.schema(), online,
+                        Outcome.then(outcome, stored -> {
+                            SharedDocument<T> document = kept(
+                                    end -> new ContainerDocument<>(platform, stored.container(), stored, type, end));
+                            folder.reportDamage(document::reportStoreFailure);
+                            outcome.succeeded(document);
+                        }))));
+    }
+
+    private void inStore(DocumentUrl url, Storage storage, Outcome<?> outcome, Consumer<TextFolder> task) {
+        afterClearing(() -> {
+            TextFolder folder;
+            try {
+                folder = storage.open();
+            } catch (IOException e) {
+                outcome.failed(Failure.permanent(0, "the document " + url.documentId() + " cannot be opened: "
+                        + e.getMessage()));
+                return;
+            }
+            task.accept(folder);
         });
     }
 
@@ -134,7 +163,7 @@ final class DocumentOpener {
     }
 
     private <T> SharedDocument<T> opened(Container container, DocumentType<T> type) {
-        return kept(end -> new ContainerDocument<>(platform, container, type, end));
+        return kept(end -> new ContainerDocument<>(platform, container, null, type, end));
     }
 
     private interface Maker<D> {
@@ -185,15 +214,7 @@ final class DocumentOpener {
     private <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl,
             Function<String, LocalContents<T, C>> kind, boolean adopt, Storage storage) {
         DocumentUrl url = locateLocal(nameOrUrl);
-        return ask(outcome -> afterClearing(() -> {
-            TextFolder folder;
-            try {
-                folder = storage.open();
-            } catch (IOException e) {
-                outcome.failed(Failure.permanent(0, "the document " + url.documentId() + " cannot be opened: "
-                        + e.getMessage()));
-                return;
-            }
+        return ask(outcome -> inStore(url, storage, outcome, folder -> {
             LocalContents<T, C> contents = empty(kind);
             StoredDocument.open(folder.store(), url, adopt, contents.replica(), platform.platform().timers(),
                     Outcome.then(outcome, stored -> {

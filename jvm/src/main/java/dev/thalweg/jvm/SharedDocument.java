@@ -56,7 +56,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * {@link ServiceException} if the store does, and with an {@link IllegalStateException} if there is no store.
      */
     public final CompletableFuture<@Nullable Void> stored() {
-        return future(answer -> requireStore().whenStored(completing(answer)));
+        return future(answer -> awaitStore(completing(answer)));
     }
 
     /** Returns whether there are edits that the service has not acknowledged, including those of earlier openings. */
@@ -134,6 +134,11 @@ public abstract class SharedDocument<T> extends Shared<T> {
         return null;
     }
 
+    /** Reports when the store has all edits, or throws an {@link IllegalStateException} if there is none. */
+    void awaitStore(Outcome<Boolean> outcome) {
+        requireStore().whenStored(outcome);
+    }
+
     private static Outcome<Boolean> completing(Answer<@Nullable Void> answer) {
         return Outcome.then(answer, done -> answer.succeeded(null));
     }
@@ -147,7 +152,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     @Override
-    final @Nullable Failure loss() {
+    @Nullable Failure loss() {
         StoredDocument<?> store = store();
         return store == null ? null : store.loss();
     }
@@ -207,12 +212,16 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * or if it is loaded again, because the service has deleted operations that the client missed or
      * {@linkplain #onHistoryLost has lost some}. Most edits are sent again then.
      *
+     * <p>With a store, the listener also receives such edits of earlier openings, and those that waited for a result. An
+     * edit stays in the store until the listener has returned.
+     *
      * @param listener also receives the edits that were reported before it was set
      */
     public final void onUnsentEdit(Consumer<? super UnsentEdit> listener) {
         this.<@Nullable Void>inspect(() -> {
             unsentListener = listener;
             reportUnsent(List.of());
+            receiveStoredEdits(listener);
             return null;
         });
     }
@@ -263,6 +272,14 @@ public abstract class SharedDocument<T> extends Shared<T> {
         }
     }
 
+    /** Passes the edits in the store that cannot be sent to a listener, now and later. */
+    void receiveStoredEdits(Consumer<? super UnsentEdit> listener) {}
+
+    /** Calls {@code done} when the store is no longer used. Called last when the document is closed. */
+    void closeStore(Runnable done) {
+        done.run();
+    }
+
     abstract void whenSynced(Answer<@Nullable Void> answer);
 
     abstract void setConnected(boolean connected);
@@ -284,7 +301,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     @Override
     final void flush(Runnable done) {
-        List<Runnable> first = new ArrayList<>(List.of(done));
+        List<Runnable> first = new ArrayList<>(List.of(() -> closeStore(done)));
         Runnable once = () -> {
             if (!first.isEmpty()) {
                 first.remove(0).run();

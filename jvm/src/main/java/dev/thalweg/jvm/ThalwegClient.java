@@ -171,7 +171,24 @@ public final class ThalwegClient implements AutoCloseable {
      * @return fails with a {@link ServiceException} if the document cannot be read, or lacks a part of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type, Consumer<? super T> first) {
-        return documents.open(id, type, first);
+        return documents.open(id, type, first, null);
+    }
+
+    /**
+     * Like {@link #open(String, DocumentType)}, but keeps the document and its pending edits in a folder. A stored
+     * document opens without waiting for the service.
+     *
+     * @param store for any number of documents; created if it does not exist. One client at a time can use it
+     * @return also fails if the folder cannot be used, and with the code 412 if it has edits for another service
+     */
+    public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type, Path store) {
+        return documents.open(id, type, created -> {}, store);
+    }
+
+    /** Like {@link #open(String, DocumentType, Path)}, with the initial values of a document that does not exist. */
+    public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type, Path store,
+            Consumer<? super T> first) {
+        return documents.open(id, type, first, store);
     }
 
     /**
@@ -182,7 +199,12 @@ public final class ThalwegClient implements AutoCloseable {
      *         of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> openExisting(String id, DocumentType<T> type) {
-        return documents.open(id, type, null);
+        return documents.open(id, type, null, null);
+    }
+
+    /** Like {@link #open(String, DocumentType, Path)}, for a document that exists. */
+    public <T> CompletableFuture<SharedDocument<T>> openExisting(String id, DocumentType<T> type, Path store) {
+        return documents.open(id, type, null, store);
     }
 
     /**

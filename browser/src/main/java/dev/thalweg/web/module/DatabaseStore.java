@@ -10,8 +10,11 @@ import dev.thalweg.web.platform.BrowserJournal;
 import dev.thalweg.web.platform.BrowserStorage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
@@ -26,6 +29,7 @@ import org.teavm.jso.JSObject;
  * which is synchronous, and the next client that has the text open moves them to the database.
  */
 final class DatabaseStore extends DeviceStore {
+    private static final int PATIENCE_MILLIS = 200;
     private static final Map<String, List<Open>> OPEN = new HashMap<>();
 
     private final BrowserJournal database;
@@ -34,10 +38,17 @@ final class DatabaseStore extends DeviceStore {
     private @Nullable StoredDocument<?> text;
     private @Nullable JSObject listeners;
     private boolean leaving;
+    /* The streams that a service document has claimed through this connection. */
+    private final Set<String> claims = new HashSet<>();
 
     @JSFunctor
     private interface PageListener extends JSObject {
         void accept(String type);
+    }
+
+    @JSFunctor
+    private interface Locked extends JSObject {
+        void accept(JSObject release);
     }
 
     private DatabaseStore(BrowserJournal database, String name) {
@@ -49,6 +60,12 @@ final class DatabaseStore extends DeviceStore {
                 text.cleared();
             } else if (text != null && key.equals(text.key())) {
                 text.whenStored(Outcome.ignored());
+            } else if (key.isEmpty()) {
+                for (Open document : List.copyOf(open)) {
+                    if (claims.contains(document.key())) {
+                        document.cleared();
+                    }
+                }
             }
         });
     }
@@ -96,6 +113,32 @@ final class DatabaseStore extends DeviceStore {
             }
         }
     }
+
+    @Override
+    public void claim(String stream, boolean patient, Consumer<@Nullable Runnable> result) {
+        lock(prefix + stream, patient ? PATIENCE_MILLIS : 0, release -> {
+            if (Js.missing(release)) {
+                result.accept(null);
+            } else {
+                claims.add(stream);
+                result.accept(() -> unlock(release));
+            }
+        });
+    }
+
+    /* Where there are no locks, every claim succeeds. */
+    @JSBody(params = {"name", "patience", "locked"}, script = """
+            var answer = function(release) { queueMicrotask(function() { locked(release); }); };
+            var unlocked = function(error) { answer(error && error.name === 'TimeoutError' ? null : function() {}); };
+            if (!globalThis.navigator || !navigator.locks) return void unlocked();
+            var options = patience ? { signal: AbortSignal.timeout(patience) } : { ifAvailable: true };
+            navigator.locks.request(name, options, function(lock) {
+              return lock ? new Promise(answer) : answer(null);
+            }).catch(unlocked);""")
+    private static native void lock(String name, int patience, Locked locked);
+
+    @JSBody(params = "release", script = "release();")
+    private static native void unlock(JSObject release);
 
     @Override
     public void written(Open writer) {

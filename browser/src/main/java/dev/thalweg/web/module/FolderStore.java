@@ -19,6 +19,8 @@ import org.teavm.jso.JSObject;
  */
 final class FolderStore extends DeviceStore {
     private static final String MEMBER = "store";
+    /* The stores of this program. The modules of the package are separate programs, which share the files. */
+    private static final JSObject OWN = weakSet();
 
     private final JSObject file;
     private @Nullable Failure damage;
@@ -33,6 +35,16 @@ final class FolderStore extends DeviceStore {
         void accept(String message);
     }
 
+    @JSFunctor
+    private interface Clearing extends JSObject {
+        void run(boolean onlyChecks, Finished finished);
+    }
+
+    @JSFunctor
+    private interface Finished extends JSObject {
+        void accept(int code, @Nullable String failure);
+    }
+
     private FolderStore(JSObject file, String path, LogJournal journal) {
         super(journal, path, new BrowserIds(), new ArrayList<>());
         this.file = file;
@@ -41,11 +53,15 @@ final class FolderStore extends DeviceStore {
 
     /** Provides the store of an open file. */
     static void of(JSObject file, Outcome<FolderStore> outcome) {
-        if (!Js.missing(Js.member(file, MEMBER))) {
+        if (has(OWN, file)) {
             outcome.succeeded((FolderStore) Js.javaMember(file, MEMBER));
             return;
         }
         String path = Js.text(Js.member(file, "path"), "path");
+        if (!Js.missing(Js.member(file, MEMBER))) {
+            outcome.failed(Failure.permanent(0, path + " is in use by another module of this process"));
+            return;
+        }
         FolderStore store;
         try {
             store = new FolderStore(file, path, new LogJournal(new LogJournal.LogFile() {
@@ -64,8 +80,59 @@ final class FolderStore extends DeviceStore {
             return;
         }
         Js.define(file, MEMBER, store);
+        own(OWN, file, store::clear);
         outcome.succeeded(store);
     }
+
+    /**
+     * Deletes the documents of an open file, whichever program uses it.
+     *
+     * @param onlyChecks whether to do no more than {@link #requireSent}
+     */
+    static void clear(JSObject file, boolean onlyChecks, Outcome<Boolean> outcome) {
+        if (Js.missing(Js.member(file, MEMBER))) {
+            of(file, Outcome.then(outcome, store -> clear(file, onlyChecks, outcome)));
+            return;
+        }
+        clear(file, onlyChecks, (code, failure) -> {
+            if (failure == null) {
+                outcome.succeeded(true);
+            } else {
+                outcome.failed(Failure.permanent(code, failure));
+            }
+        });
+    }
+
+    private void clear(boolean onlyChecks, Finished finished) {
+        Outcome<Boolean> outcome = new Outcome<>() {
+            @Override
+            public void succeeded(Boolean done) {
+                finished.accept(0, null);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                finished.accept(failure.code(), failure.message());
+            }
+        };
+        if (onlyChecks) {
+            requireSent(outcome);
+        } else {
+            clear(outcome);
+        }
+    }
+
+    @JSBody(script = "return new WeakSet();")
+    private static native JSObject weakSet();
+
+    @JSBody(params = {"set", "file"}, script = "return set.has(file);")
+    private static native boolean has(JSObject set, JSObject file);
+
+    @JSBody(params = {"set", "file", "clearing"}, script = "set.add(file); file.clear = clearing;")
+    private static native void own(JSObject set, JSObject file, Clearing clearing);
+
+    @JSBody(params = {"file", "onlyChecks", "finished"}, script = "file.clear(onlyChecks, finished);")
+    private static native void clear(JSObject file, boolean onlyChecks, Finished finished);
 
     /** Returns the failure that describes damage to the file, once. */
     @Nullable

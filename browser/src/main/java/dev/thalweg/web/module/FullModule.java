@@ -2,16 +2,23 @@ package dev.thalweg.web.module;
 
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSExportClasses;
+import org.teavm.jso.JSObject;
 
 /**
  * Declares the exports of {@code thalweg-full.js}: those of {@link Module}, and the large data structures. They are
  * documented in {@code thalweg-full.d.ts}.
  */
-@JSExportClasses({Module.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class,
+@JSExportClasses({CommonExports.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class, JsTextUndo.class,
     JsSharedMatrix.class, JsSharedTree.class, JsTreeView.class, JsTreeConfiguration.class, JsSchemaFactory.class,
     JsTree.class, JsTreeStatus.class})
 final class FullModule {
     private FullModule() {}
+
+    /** See {@link Module#clearStore}. */
+    @JSExport
+    public static Object clearStore(JSObject store, JSObject options) {
+        return JsStore.clear(store, options);
+    }
 
     /** Registers the data structures. The build replaces the export of this name by a call. */
     @JSExport

@@ -20,6 +20,7 @@ import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
@@ -55,9 +56,9 @@ public final class JsClient {
         return JsPromises.<JsContainer>start(options, outcome -> {
             DocumentUrl url = DocumentUrl.of(Js.text(id, "id"), endpoint);
             Opening opening = new Opening(schema, options);
-            NamedDocuments.open(services(url.endpoint(), true), url.documentId(), opening.schema.structures(),
-                    opening::initializeNamed,
-                    Outcome.then(outcome, container -> outcome.succeeded(opening.end(container))));
+            ContainerServices services = services(url.endpoint(), true);
+            opening.open(url, services, loaded -> NamedDocuments.open(services, url.documentId(),
+                    opening.schema.structures(), opening::initializeNamed, loaded), outcome);
         }, container -> container, JsContainer::end);
     }
 
@@ -66,9 +67,12 @@ public final class JsClient {
     public JSPromise<Object> create(JSObject schema, JSObject options) {
         return JsPromises.<JsContainer>start(options, outcome -> {
             Opening opening = new Opening(schema, options);
-            Container container = Container.create(services(endpoint(), true), opening.schema.structures());
+            ContainerServices services = services(endpoint(), true);
+            Container container = Container.create(services, opening.schema.structures());
             opening.initialize(container);
-            container.attach(Outcome.then(outcome, id -> outcome.succeeded(opening.end(container))));
+            container.attach(Outcome.then(outcome, id -> opening.open(new DocumentUrl(endpoint(), id), services,
+                    loaded -> loaded.succeeded(container), Outcome.then(TextStore.releasing(container::dispose, outcome),
+                            outcome::succeeded))));
         }, container -> container, JsContainer::end);
     }
 
@@ -91,6 +95,7 @@ public final class JsClient {
     private final class Opening {
         private final Structures.Schema schema;
         private final JSObject initialize;
+        private final @Nullable String store;
         private @Nullable JsContainer created;
 
         Opening(JSObject schema, JSObject options) {
@@ -98,6 +103,7 @@ public final class JsClient {
             this.schema = truthy(Js.member(options, "addMissing"))
                     ? new Structures.Schema(wanted.structures().addMissing(), wanted.typed()) : wanted;
             initialize = Js.member(options, "initialize");
+            store = Js.optionalText(Js.member(options, "store"), "store");
             if (!Js.missing(initialize)) {
                 Js.function(initialize, "initialize");
             }
@@ -120,9 +126,22 @@ public final class JsClient {
             }
         }
 
-        JsContainer end(Container container) {
+        /** @param online loads or creates the document at the service */
+        void open(DocumentUrl url, ContainerServices services, Consumer<Outcome<Container>> online,
+                Outcome<JsContainer> outcome) {
+            if (store == null) {
+                online.accept(Outcome.then(outcome, container -> outcome.succeeded(end(container, null))));
+            } else {
+                JsStore.open(store, url, services, schema.structures(), online,
+                        Outcome.then(outcome, opened -> outcome.succeeded(end(opened.container(), opened))));
+            }
+        }
+
+        private JsContainer end(Container container, @Nullable JsStore opened) {
             JsContainer made = created;
-            return (made != null && made.container() == container ? made : wrap(container, schema)).recordingEdits();
+            JsContainer result = made != null && made.container() == container ? made : wrap(container, schema);
+            result.store = opened;
+            return result.recordingEdits();
         }
     }
 

@@ -7,10 +7,8 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.SummaryReport;
-import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
@@ -43,6 +41,7 @@ public final class JsContainer {
     private static final String CHANGED = "changed";
 
     final PendingWrites writes;
+    @Nullable JsStore store;
     private final Container container;
     private final Platform platform;
     /* Each data structure has one JavaScript object, so that references can be compared. */
@@ -199,7 +198,9 @@ public final class JsContainer {
     /** Sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the document. */
     @JSExport
     public JSPromise<Object> close() {
-        return JsPromises.<Boolean>start(Js.undefined(), this::endWhenSynced, done -> Js.undefined());
+        return JsPromises.<Boolean>start(Js.undefined(), outcome -> endWhenSynced(store == null ? outcome
+                : Outcome.then(outcome, ended -> JsStore.require(store).whenClosed(container, outcome))),
+                done -> Js.undefined());
     }
 
     private void endWhenSynced(Outcome<Boolean> outcome) {
@@ -433,9 +434,10 @@ public final class JsContainer {
         JSObject function = Js.function(listener, "listener");
         container.replaceWhenOutdated(replacement -> {
             JsContainer next = new JsContainer(replacement.container(), platform, typed);
+            next.store = store;
             JSObject event = Js.object();
             Js.define(event, "container", undo == null ? next : next.recordingEdits());
-            Js.define(event, "unsentEdits", edits(replacement.unsent()));
+            Js.define(event, "unsentEdits", JsStore.edits(replacement.unsent()));
             Js.define(event, "cause", Js.out(switch (replacement.cause()) {
                 case OUTDATED -> "outdated";
                 case RESTORED -> "restored";
@@ -448,16 +450,22 @@ public final class JsContainer {
     @JSExport
     @JSProperty
     public JSObject getUnsentEdits() {
-        return edits(container.unsentEdits());
+        return JsStore.edits(container.unsentEdits());
     }
 
-    private static JSObject edits(List<UnsentEdit> unsent) {
-        List<JsonValue> edits = new ArrayList<>();
-        for (UnsentEdit edit : unsent) {
-            edits.add(Plain.object().put("path", edit.path()).put("operation", edit.operation())
-                    .put("reason", edit.reason()).build());
-        }
-        return Js.array(edits);
+    @JSExport
+    public JSPromise<Object> stored(JSObject options) {
+        return JsPromises.<Boolean>start(options, done -> JsStore.require(store).whenStored(done), done -> Js.undefined());
+    }
+
+    @JSExport
+    public void onUnsentEdit(JSObject listener) {
+        JsStore.require(store).onUnsentEdit(listener);
+    }
+
+    @JSExport
+    public void onStoreFailure(JSObject listener) {
+        JsStore.require(store).onFailure(listener);
     }
 
     @JSBody(params = {"listener", "event"}, script = "listener(event);")

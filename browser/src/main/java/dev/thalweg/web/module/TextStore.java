@@ -7,7 +7,6 @@ import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserTimers;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
@@ -56,8 +55,8 @@ final class TextStore<C> {
         }));
     }
 
-    /* Returns an outcome that runs a task after a failure, and then passes the failure on. */
-    private static Outcome<Boolean> releasing(Runnable release, Outcome<?> outcome) {
+    /** Returns an outcome that runs a task after a failure, and then passes the failure on. */
+    static Outcome<Boolean> releasing(Runnable release, Outcome<?> outcome) {
         return new Outcome<>() {
             @Override
             public void succeeded(Boolean done) {}
@@ -77,23 +76,23 @@ final class TextStore<C> {
      */
     static void clear(String name, boolean force, JSObject files, Outcome<Boolean> outcome) {
         if (hasDatabases()) {
-            DatabaseStore.open(name, Outcome.then(outcome, store -> store.clear(force,
-                    Outcome.then(releasing(store::close, outcome), done -> {
-                        store.close();
-                        outcome.succeeded(true);
-                    }))));
+            clearDatabase(name, force, outcome);
             return;
         }
-        List<FolderStore> stores = new ArrayList<>();
-        DeviceStore.inTurn(List.of(Js.names(files)), (index, next) -> FolderStore.of(Js.member(files, index),
-                Outcome.then(next, store -> {
-                    stores.add(store);
-                    if (force) {
-                        next.succeeded(true);
-                    } else {
-                        store.requireSent(next);
-                    }
-                })), Outcome.then(outcome, allowed -> DeviceStore.inTurn(stores, DeviceStore::clear, outcome)));
+        List<String> all = List.of(Js.names(files));
+        DeviceStore.inTurn(force ? List.<String>of() : all,
+                (index, next) -> FolderStore.clear(Js.member(files, index), true, next),
+                Outcome.then(outcome, allowed -> DeviceStore.inTurn(all,
+                        (index, next) -> FolderStore.clear(Js.member(files, index), false, next), outcome)));
+    }
+
+    /** Deletes all documents of a database. */
+    static void clearDatabase(String name, boolean force, Outcome<Boolean> outcome) {
+        DatabaseStore.open(name, Outcome.then(outcome, store -> store.clear(force,
+                Outcome.then(releasing(store::close, outcome), done -> {
+                    store.close();
+                    outcome.succeeded(true);
+                }))));
     }
 
     /** Returns whether an option is {@code true}. */
@@ -101,5 +100,5 @@ final class TextStore<C> {
     static native boolean isSet(JSObject options, String name);
 
     @JSBody(script = "return typeof indexedDB !== 'undefined';")
-    private static native boolean hasDatabases();
+    static native boolean hasDatabases();
 }

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class AttachmentBlobs implements PendingOp.Owner {
     private static final String REDIRECTS = ".redirectTable";
 
+    /** The blobs that have not been uploaded or acknowledged and have handles nevertheless, by local id. */
+    final Map<String, byte[]> waiting = new LinkedHashMap<>();
+
     private final Submissions submissions;
     private final Ids ids;
     private final Map<String, String> redirects = new LinkedHashMap<>();
@@ -73,7 +76,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     @Nullable
     String find(String name) {
         String storageId = redirects.get(name);
-        return storageId == null && stored.contains(name) ? name : storageId;
+        return storageId == null && (stored.contains(name) || waiting.containsKey(name)) ? name : storageId;
     }
 
     /** Processes another client's operation that adds a blob. */
@@ -163,6 +166,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     private void add(String localId, String storageId) {
+        waiting.remove(localId);
         stored.add(storageId);
         if (!localId.equals(storageId)) {
             redirects.put(localId, storageId);

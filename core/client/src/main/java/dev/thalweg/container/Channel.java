@@ -31,6 +31,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     private boolean withStore;
     private int attachedAt;
     private int changedAt;
+    private int remoteAt;
     private int pending;
     private @Nullable JsonValue checked;
     private String checkedText = "";
@@ -53,6 +54,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         this.unread = unread;
         this.attachedAt = attachedAt;
         this.changedAt = attachedAt;
+        this.remoteAt = attachedAt;
         this.prefix = "{\"type\":\"component\",\"contents\":{\"address\":" + quoted(dataStoreId)
                 + ",\"contents\":{\"content\":{\"address\":" + quoted(id) + ",\"contents\":";
         if (object != null) {
@@ -105,6 +107,11 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         return attachedAt;
     }
 
+    /** Returns the sequence number of the last operation of another client, or of the state that was loaded. */
+    int remoteAt() {
+        return remoteAt;
+    }
+
     /** Returns the tree from which the channel was loaded, or null if it was created here. */
     SummaryNode.@Nullable Tree unread() {
         return unread;
@@ -128,6 +135,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     /** Applies another client's operation. */
     void process(JsonValue contents, OperationContext context) {
         changedAt = context.sequenceNumber();
+        remoteAt = changedAt;
         apply(contents, context, null);
     }
 

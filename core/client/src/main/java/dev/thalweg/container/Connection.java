@@ -146,6 +146,13 @@ final class Connection {
         }
     }
 
+    /** Disconnects for good, because another container replaces this one. */
+    void outdate(String reason) {
+        outdated = true;
+        disconnect(reason);
+        container.deltas.stop();
+    }
+
     /** Closes the container permanently. */
     void close(Failure failure) {
         if (state == ConnectionState.CLOSED) {
@@ -291,8 +298,7 @@ final class Connection {
         Outcome<Container> loaded = loading;
         loading = null;
         if (loaded == null && failure.code() == GONE && container.replace()) {
-            outdated = true;
-            disconnect(failure.message());
+            outdate(failure.message());
             return;
         }
         close(failure);
@@ -511,7 +517,7 @@ final class Connection {
                 return;
             } else if (writes && leaveAwaited()) {
                 awaitLeave();
-            } else {
+            } else if (!writes || readOnly || container.store == null || container.store.prepare()) {
                 ready();
             }
         }

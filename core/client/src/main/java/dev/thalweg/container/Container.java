@@ -54,6 +54,8 @@ public final class Container {
     Replacement.@Nullable Cause cause;
     /** The initial objects that the program uses. */
     ContainerSchema schema;
+    /** Null unless the container is kept in a store on the device. */
+    @Nullable StoreHooks store;
     private final Map<String, Channel> objects = new LinkedHashMap<>();
     private SummaryNode.@Nullable Tree attaching;
     private boolean creating;
@@ -146,6 +148,7 @@ public final class Container {
                 }
                 attaching = null;
                 begin(services.service().open(id), null, 0, List.of(), null);
+                history.start(new SummaryBase("", 0, tree));
                 events.tell(new ContainerEvent.Attached(id));
                 connection.connect();
                 outcome.succeeded(id);
@@ -258,14 +261,17 @@ public final class Container {
      * Uploads bytes that are too large for an operation and adds them to the document.
      *
      * @param outcome receives a handle when all clients can read the blob; fails if the upload fails or the container
-     *                is closed
+     *                is closed. With a store on the device and no connection, it receives the handle at once, and the
+     *                blob is a pending edit
      * @throws IllegalStateException if the document is detached or the container does not accept edits
      */
     public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
         requireWritable();
         DocumentService document = service();
         Runnable upload = () -> parts.blobs.upload(document, bytes, outcome);
-        if (deltas.checking()) {
+        if (store != null) {
+            store.uploadBlob(bytes, outcome);
+        } else if (deltas.checking()) {
             history.ifSameDocument(document, outcome, upload);
         } else {
             upload.run();
@@ -278,7 +284,10 @@ public final class Container {
      * @param outcome receives the bytes; fails with code 404 if the document does not contain the blob
      */
     public void readBlob(Handle handle, Outcome<byte[]> outcome) {
-        if (resolve(handle) instanceof Resolved.Attachment blob) {
+        byte[] waiting = parts.blobs.waiting.get(String.valueOf(handle.blobName()));
+        if (waiting != null) {
+            outcome.succeeded(waiting.clone());
+        } else if (resolve(handle) instanceof Resolved.Attachment blob) {
             service().readBlob(blob.storageId(), outcome);
         } else {
             outcome.failed(Failure.permanent(404, "the document has no blob " + handle.path()));
@@ -337,6 +346,14 @@ public final class Container {
      *                 be added to it. This container is closed afterwards, and can still be read
      */
     public void replaceWhenOutdated(Listener<? super Replacement> listener) {
+        if (store == null) {
+            replaceWith(listener);
+        } else {
+            store.onReplacement(listener);
+        }
+    }
+
+    void replaceWith(Listener<? super Replacement> listener) {
         Replacing replacing = new Replacing(this, listener);
         replace = replacing::start;
     }
@@ -361,7 +378,7 @@ public final class Container {
         return edits;
     }
 
-    /** Closes the container permanently. Unacknowledged edits are lost. */
+    /** Closes the container permanently. Unacknowledged edits are lost unless it has a store on the device. */
     public void dispose() {
         connection.close(Failure.permanent(0, "disposed"));
     }
@@ -554,7 +571,7 @@ public final class Container {
         }
     }
 
-    private DocumentService service() {
+    DocumentService service() {
         DocumentService present = service;
         if (present == null) {
             throw new IllegalStateException("the document is detached: attach it first");

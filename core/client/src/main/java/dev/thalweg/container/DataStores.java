@@ -184,6 +184,7 @@ final class DataStores implements PendingOp.Owner {
             case PendingOp.Allocate ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}
+            case PendingOp.Stored ignored -> {}
         }
     }
 
@@ -208,6 +209,7 @@ final class DataStores implements PendingOp.Owner {
             case PendingOp.Allocate ignored -> {}
             case PendingOp.AttachBlob ignored -> {}
             case PendingOp.Repeated ignored -> {}
+            case PendingOp.Stored ignored -> {}
         }
     }
 

@@ -38,10 +38,14 @@ final class History {
         this.metadata = metadata;
     }
 
-    /** @param loaded the summary that the container was loaded from, or null if it has created the document */
+    /** @param loaded the summary that the container was loaded from, or with which it has created the document */
     void start(@Nullable SummaryBase loaded) {
         base = loaded;
         confirm();
+    }
+
+    @Nullable SummaryBase base() {
+        return base;
     }
 
     void processed(SequencedMessage message) {
@@ -103,7 +107,7 @@ final class History {
         return metadata.sameDocument(metadataOf(latest));
     }
 
-    private static JsonObject metadataOf(StoredSummary summary) throws ProtocolException {
+    static JsonObject metadataOf(StoredSummary summary) throws ProtocolException {
         return DocumentMetadata.read(CompressedSummary.expand(summary.tree()));
     }
 }

@@ -54,6 +54,9 @@ final class Inbound implements DeltaManager.Handler {
     @Override
     public void process(SequencedMessage message) {
         boolean live = container.connection.state() == ConnectionState.CONNECTED;
+        if (container.store != null) {
+            container.store.processing(message);
+        }
         withDelayedTasks(() -> dispatch(message, live));
         container.connection.advanced();
     }
@@ -209,7 +212,8 @@ final class Inbound implements DeltaManager.Handler {
         }
         switch (content) {
             case MessageDecoder.Content.Envelopes several -> {
-                if (!isDuplicate(message, clientId, several.marks())) {
+                if (!isDuplicate(message, clientId, several.marks())
+                        && (container.store == null || !container.store.acknowledge(several, context))) {
                     envelopes(several.envelopes(), context);
                 }
             }
@@ -238,11 +242,16 @@ final class Inbound implements DeltaManager.Handler {
             container.submissions.beginGroup();
         }
         for (MessageDecoder.Envelope envelope : envelopes) {
-            try {
-                envelope(envelope, context);
-            } catch (ProtocolException e) {
-                unreadable(context.sequenceNumber(), e);
-            }
+            apply(envelope, context);
+        }
+    }
+
+    /** Applies an operation that is not pending in any part of the container. */
+    void apply(MessageDecoder.Envelope envelope, OperationContext context) {
+        try {
+            envelope(envelope, context);
+        } catch (ProtocolException e) {
+            unreadable(context.sequenceNumber(), e);
         }
     }
 

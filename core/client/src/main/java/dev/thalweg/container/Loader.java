@@ -126,8 +126,9 @@ final class Loader {
         }
     }
 
-    private void fill(DocumentService service, Loaded loaded) throws ProtocolException {
-        StoredSummary stored = loaded.summary();
+    /** Returns a container with the state of a summary, which has not begun to process messages. */
+    static Container read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
+            throws ProtocolException {
         Container container = new Container(services, schema);
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
@@ -144,10 +145,16 @@ final class Loader {
         }
         aliases(container, tree.text(DocumentFormat.ALIASES));
         initialObjects(container);
+        return container;
+    }
+
+    private void fill(DocumentService service, Loaded loaded) throws ProtocolException {
+        StoredSummary stored = loaded.summary();
+        Container container = read(services, schema, stored);
         List<SequencedMessage> messages = new ArrayList<>(SummaryBase.logTail(stored));
         messages.addAll(loaded.messages());
         container.deltas.complete(loaded.complete());
-        container.begin(service, SummaryBase.of(stored), protocol.minimumSequenceNumber(), messages,
+        container.begin(service, SummaryBase.of(stored), SummaryBase.protocol(stored).minimumSequenceNumber(), messages,
                 new Outcome<>() {
                     @Override
                     public void succeeded(Container opened) {

@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -48,14 +49,16 @@ final class MessageDecoder {
      * The batch metadata of a message.
      *
      * @param batch   true for the first message of a batch, false for the last one, otherwise null
-     * @param batchId the id of a batch that was resubmitted, or null
+     * @param batchId the id of a batch that was resubmitted or stored, or null
+     * @param batchCount the number of consecutive stored batches that were joined, see {@link StoredBatch}
      */
-    record Marks(@Nullable Boolean batch, @Nullable String batchId) {
-        static final Marks NONE = new Marks(null, null);
+    record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount) {
+        static final Marks NONE = new Marks(null, null, 1);
 
         private static Marks of(JsonObject metadata) {
             return new Marks(metadata.get("batch") instanceof JsonBoolean mark ? mark.value() : null,
-                    metadata.get("batchId") instanceof JsonString id ? id.value() : null);
+                    metadata.get("batchId") instanceof JsonString id ? id.value() : null,
+                    metadata.get("batchCount") instanceof JsonNumber count ? (int) count.value() : 1);
         }
     }
 

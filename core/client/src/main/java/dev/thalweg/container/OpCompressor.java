@@ -63,6 +63,8 @@ final class OpCompressor {
             return List.of(new OutboundMessage(MessageType.OP, RawJson.of(new JsonString(contents)), metadata, LZ4));
         }
         List<OutboundMessage> messages = new ArrayList<>();
+        // The service reads the id of a batch only from the metadata of a message.
+        boolean named = metadata != null && metadata.text().contains("\"batchId\"");
         int total = (contents.length() + chunk - 1) / chunk;
         for (int id = 1; id <= total; id++) {
             String slice = contents.substring((id - 1) * chunk, Math.min(contents.length(), id * chunk));
@@ -73,7 +75,7 @@ final class OpCompressor {
                         + (metadata == null ? "" : ",\"originalMetadata\":" + metadata.text())
                         + ",\"originalType\":\"component\"";
             }
-            messages.add(OutboundMessage.of(MessageType.OP, chunked + "}}", null));
+            messages.add(OutboundMessage.of(MessageType.OP, chunked + "}}", id == total && named ? metadata : null));
         }
         return messages;
     }

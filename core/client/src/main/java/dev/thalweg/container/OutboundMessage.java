@@ -65,16 +65,18 @@ record OutboundMessage(
      * is larger than Fluid's clients or the service permit, it is compressed and, if necessary, sent in chunks. If the
      * document does not permit these features, each operation is a message, and the first and last one are marked.
      *
-     * @param batchId  the id of a batch that is resubmitted, or null
+     * @param batchId  the id of a batch that is resubmitted or stored, or null
+     * @param joined   the number of stored batches of which it consists
      * @param features the features that the document permits
      */
-    static Batch batch(List<PendingOp> operations, @Nullable String batchId, int maxMessageSize, Features features) {
+    static Batch batch(List<PendingOp> operations, @Nullable String batchId, int joined, int maxMessageSize,
+            Features features) {
         boolean single = operations.size() == 1;
         if (single || operations.isEmpty() || features.grouping()) {
             String text = single ? operations.get(0).text() : group(operations, batchId);
             RawJson metadata = single
-                    ? metadata(null, batchId, -1, operations.get(0).metadata())
-                    : metadata(null, batchId, operations.size(), null);
+                    ? metadata(null, batchId, joined, -1, operations.get(0).metadata())
+                    : metadata(null, batchId, joined, operations.size(), null);
             int chunk = features.compression() ? OpCompressor.chunk(maxMessageSize) : 0;
             boolean tooLarge = 2 * text.length() + ENVELOPE > maxMessageSize && characters(text) > maxMessageSize
                     || 3 * text.length() + ENVELOPE > Submissions.MAX_BATCH_BYTES
@@ -91,9 +93,14 @@ record OutboundMessage(
         for (int i = 0; i < operations.size(); i++) {
             PendingOp operation = operations.get(i);
             messages.add(of(MessageType.OP, operation.text(),
-                    metadata(mark(i, operations.size()), i == 0 ? batchId : null, -1, operation.metadata())));
+                    metadata(mark(i, operations.size()), i == 0 ? batchId : null, joined, -1, operation.metadata())));
         }
         return new Batch(0, messages);
+    }
+
+    /** Returns a batch as one message, however large it is. */
+    static OutboundMessage grouped(List<PendingOp> operations, @Nullable String batchId) {
+        return of(MessageType.OP, group(operations, batchId), metadata(null, batchId, 1, operations.size(), null));
     }
 
     private static String group(List<PendingOp> operations, @Nullable String batchId) {
@@ -101,7 +108,7 @@ record OutboundMessage(
         writer.beginObject().name("type").string("groupedBatch").name("contents").beginArray();
         for (int i = 0; i < operations.size(); i++) {
             writer.beginObject().name("contents").raw(new RawJson(operations.get(i).text()));
-            RawJson metadata = metadata(mark(i, operations.size()), i == 0 ? batchId : null, -1,
+            RawJson metadata = metadata(mark(i, operations.size()), i == 0 ? batchId : null, 1, -1,
                     operations.get(i).metadata());
             if (metadata != null) {
                 writer.name("metadata").raw(metadata);
@@ -116,7 +123,7 @@ record OutboundMessage(
         return index == 0 ? Boolean.TRUE : index == size - 1 ? Boolean.FALSE : null;
     }
 
-    private static @Nullable RawJson metadata(@Nullable Boolean batch, @Nullable String batchId, int grouped,
+    private static @Nullable RawJson metadata(@Nullable Boolean batch, @Nullable String batchId, int joined, int grouped,
             @Nullable JsonObject own) {
         if (batch == null && batchId == null && grouped < 0 && own == null) {
             return null;
@@ -131,6 +138,9 @@ record OutboundMessage(
         }
         if (batchId != null) {
             writer.name("batchId").string(batchId);
+            if (joined > 1) {
+                writer.name("batchCount").number(joined);
+            }
         }
         if (grouped >= 0) {
             writer.name("groupedOpCount").number(grouped);

@@ -104,11 +104,8 @@ final class Outbox {
         }
     }
 
-    /**
-     * Resubmits a batch. The operations that are submitted meanwhile form the new batch, which keeps its id and is sent
-     * even if it is empty.
-     */
-    void resubmit(String batchId, Runnable edits) {
+    /** Returns the operations that a task submits, without sending them. */
+    List<PendingOp> collect(Runnable edits) {
         flush();
         depth++;
         try {
@@ -116,7 +113,7 @@ final class Outbox {
         } finally {
             depth--;
         }
-        submissions.send(take(0), batchId, true);
+        return take(0);
     }
 
     /** Removes and returns the collected operations from an index on. */

@@ -8,9 +8,15 @@ final class PendingBatch {
     /** The operations in order. */
     final List<PendingOp> operations;
 
-    /** The id of a resubmitted batch, by which duplicates are detected; null if it was not resubmitted. */
+    /** The id of a resubmitted or stored batch, by which duplicates are detected; otherwise null. */
     final @Nullable String batchId;
 
+    /** The reference sequence number for which the operations were encoded. */
+    int reference;
+    /** Whether it comes from a store, so that another client may have sent it. */
+    boolean inherited;
+    /** The stored batches that were joined to this one. */
+    List<PendingBatch> parts = List.of();
     /** The client id of the connection on which it was sent, or null if it has not been sent. */
     private @Nullable String clientId;
 

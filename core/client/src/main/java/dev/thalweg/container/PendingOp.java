@@ -58,6 +58,19 @@ sealed interface PendingOp {
         }
     }
 
+    /** An operation in a store that has no effect until it is sequenced. */
+    record Stored(Owner owner, StoredOperation operation) implements PendingOp {
+        @Override
+        public String text() {
+            return operation.text;
+        }
+
+        @Override
+        public @Nullable JsonObject metadata() {
+            return operation.metadata;
+        }
+    }
+
     /**
      * An operation of a container that this one replaces. Its effect is visible when it has been sequenced.
      *

@@ -8,12 +8,23 @@ import org.jspecify.annotations.Nullable;
 
 /** The queue of pending batches. The service acknowledges them in the order in which they were sent. */
 final class PendingState {
-    private final ArrayDeque<PendingBatch> batches = new ArrayDeque<>();
+    /** Oldest first. Only this class changes it. */
+    final ArrayDeque<PendingBatch> batches = new ArrayDeque<>();
     private int count;
 
     /** Returns the number of pending operations. */
     int count() {
         return count;
+    }
+
+    /** Removes the oldest batch, which has not been sent. */
+    void removeFirst() {
+        count -= batches.removeFirst().operations.size();
+    }
+
+    void addFirst(PendingBatch batch) {
+        batches.addFirst(batch);
+        count += batch.operations.size();
     }
 
     void add(PendingBatch batch) {

@@ -71,6 +71,15 @@ public final class Quorum implements Roster {
         proposals.addAll(state.proposals());
     }
 
+    /** Returns the quorum for a summary on the device. The sequence numbers of accepted values are not kept. */
+    ProtocolState state(int sequenceNumber, int minimumSequenceNumber) {
+        List<ProtocolState.Member> all = new ArrayList<>();
+        members.forEach((id, member) -> all.add(new ProtocolState.Member(id, member.client, member.sequenceNumber)));
+        List<ProtocolState.Value> accepted = new ArrayList<>();
+        values.forEach((key, value) -> accepted.add(ProtocolState.Value.of(key, value, 0, 0)));
+        return new ProtocolState(sequenceNumber, minimumSequenceNumber, all, proposals, accepted);
+    }
+
     void join(String clientId, Client client, int sequenceNumber) {
         members.put(clientId, new Member(client, sequenceNumber));
         events.tell(new ContainerEvent.QuorumChanged(clientId, client, sequenceNumber, true));

@@ -98,6 +98,7 @@ final class Replacing implements PendingOp.Owner {
         } else if (container.connectionState() == ConnectionState.CONNECTED) {
             sending = true;
             if (!container.dirty()) {
+                previous.flush();
                 previous.submissions.take().forEach(batch -> send(container, batch));
             }
             sending = false;
@@ -131,7 +132,7 @@ final class Replacing implements PendingOp.Owner {
     }
 
     private void send(Container container, PendingBatch batch) {
-        boolean sent = batch.clientId() != null;
+        boolean sent = batch.clientId() != null || batch.inherited;
         container.submissions.batch(() -> {
             for (PendingOp edit : batch.remaining()) {
                 String refusal = refusal(container, edit, sent);
@@ -167,6 +168,8 @@ final class Replacing implements PendingOp.Owner {
             case PendingOp.Alias alias -> "";
             case PendingOp.Allocate ignored -> "";
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
+            case PendingOp.Stored stored -> stored.operation().unsent("").path().isEmpty() ? ""
+                    : "it was stored for an earlier state of the document";
             case PendingOp.Repeated repeated -> refusal(container, repeated.edit(), sent);
         };
     }

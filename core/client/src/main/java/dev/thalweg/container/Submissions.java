@@ -33,7 +33,7 @@ final class Submissions {
 
     private final Container container;
     private final Outbox outbox;
-    private final PendingState pending = new PendingState();
+    final PendingState pending = new PendingState();
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     private int announced;
@@ -127,6 +127,16 @@ final class Submissions {
         return container.deltas.sequenceNumber() - lag;
     }
 
+    /** Sets the reference sequence number of new operations, until it is set to the last processed one again. */
+    void referTo(int sequenceNumber) {
+        lag = container.deltas.sequenceNumber() - sequenceNumber;
+    }
+
+    /** Returns the operations that a task submits, without sending them. */
+    List<PendingOp> collect(Runnable edits) {
+        return outbox.collect(edits);
+    }
+
     /** Called after a message has been applied completely. */
     void endGroup() {
         if (lag > 0) {
@@ -176,14 +186,24 @@ final class Submissions {
     }
 
     private void sendTogether(List<PendingOp> operations, @Nullable String batchId) {
-        PendingBatch batch = new PendingBatch(operations, batchId);
+        StoreHooks store = container.store;
+        PendingBatch batch = new PendingBatch(operations, store == null ? batchId : store.nextBatchId());
+        batch.reference = reference();
+        if (store != null) {
+            store.added(batch);
+        }
+        transmit(batch);
+    }
+
+    /** Adds a batch to the pending ones, and sends it if there is a connection. */
+    void transmit(PendingBatch batch) {
         pending.add(batch);
         String clientId = container.connection.clientId();
         if (!container.connection.sends()) {
             container.connection.write();
         } else if (clientId != null) {
-            OutboundMessage.Batch encoded = OutboundMessage.batch(operations, batchId, maxMessageSize,
-                    container.parts.metadata.allowed());
+            OutboundMessage.Batch encoded = OutboundMessage.batch(batch.operations, batch.batchId, batch.parts.size(),
+                    maxMessageSize, container.parts.metadata.allowed());
             List<OutboundMessage> messages = encoded.messages();
             int lead = encoded.lead();
             batch.sent(clientId, container.connection.nextClientSequenceNumber(), lead, messages.size() - lead);
@@ -201,8 +221,13 @@ final class Submissions {
 
     /** Resubmits all unacknowledged operations in order. */
     void resubmit() {
+        if (container.store != null) {
+            container.store.resubmit();
+            notifyIfSaved();
+            return;
+        }
         List<PendingBatch> batches = pending.drain();
-        int limit = batches.size() > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
+        int limit = joinedBytes(batches.size());
         int next = 0;
         while (next < batches.size()) {
             // If the previous connection is still sequencing batches, the first one is detected as a duplicate.
@@ -213,13 +238,19 @@ final class Submissions {
                 bytes += batches.get(next).bytes();
                 operations.addAll(batches.get(next++).remaining());
             } while (next < batches.size() && bytes + batches.get(next).bytes() <= limit);
-            outbox.resubmit(name, () -> {
+            // The batch is sent even if it is empty now.
+            sendTogether(outbox.collect(() -> {
                 for (PendingOp operation : operations) {
                     operation.owner().resubmit(operation);
                 }
-            });
+            }), name);
         }
         notifyIfSaved();
+    }
+
+    /** Returns up to which size consecutive batches are joined if this many are resubmitted. */
+    static int joinedBytes(int batches) {
+        return batches > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
     }
 
     /** Calls a visitor for all unacknowledged operations. */
@@ -287,16 +318,17 @@ final class Submissions {
      * not contain it.
      */
     MessageDecoder.Marks withPendingBatchId(MessageDecoder.Marks marks) {
-        return new MessageDecoder.Marks(marks.batch(), pending.dueBatchId());
+        return new MessageDecoder.Marks(marks.batch(), pending.dueBatchId(), 1);
     }
 
     /** Returns the client id with which the oldest pending operation was sent, or null if none is in flight. */
     @Nullable
     String inFlightOn() {
-        return pending.inFlightOn();
+        String clientId = pending.inFlightOn();
+        return clientId == null && container.store != null ? container.store.predecessor() : clientId;
     }
 
-    private void notifyIfSaved() {
+    void notifyIfSaved() {
         if (dirty && count() == 0) {
             dirty = false;
             container.events.tell(new ContainerEvent.Saved());

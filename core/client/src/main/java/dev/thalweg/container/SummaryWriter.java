@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * written, because it would lose the change.
  */
 final class SummaryWriter {
+    /** The summary that the container was loaded from, if that is not one of the service. */
+    @Nullable SummaryBase loaded;
+
     private final DataStores stores;
     private final DocumentParts parts;
     private final Map<String, Integer> unsupportedChanges = new LinkedHashMap<>();
@@ -134,7 +137,19 @@ final class SummaryWriter {
                 root.put(part, handle("", part, entry.getValue()));
             }
         }
+        if (loaded != null && loaded.sequenceNumber() > base.sequenceNumber()) {
+            // These parts may have changed between the two summaries.
+            keep(root, loaded, DocumentFormat.ID_COMPRESSOR, allocated);
+            keep(root, loaded, DocumentFormat.BLOBS, attached);
+        }
         return root.build();
+    }
+
+    private static void keep(SummaryBuilder root, SummaryBase source, String part, boolean written) {
+        SummaryNode node = source.tree().get(part);
+        if (node != null && !written) {
+            root.put(part, node);
+        }
     }
 
     private static void put(SummaryBuilder root, String part, @Nullable String text) {

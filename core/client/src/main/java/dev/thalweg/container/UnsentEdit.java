@@ -9,7 +9,8 @@ import dev.thalweg.json.JsonValue;
  *
  * @param path      the path of the channel or data store, as in handles; {@code /} for acknowledged edits that the
  *                  service has lost, which cannot be listed
- * @param operation the encoded operation of the DDS, {@code null} in JSON for the creation of a channel, data store or blob
+ * @param operation the encoded operation of the DDS, {@code null} in JSON for the creation of a channel, data store or blob;
+ *                  for a blob that was added offline, an object whose {@code bytes} are its content in Base64
  * @param reason    a description for people
  */
 public record UnsentEdit(String path, JsonValue operation, String reason) {
@@ -22,6 +23,7 @@ public record UnsentEdit(String path, JsonValue operation, String reason) {
             case PendingOp.Allocate ignored -> new UnsentEdit("/", JsonNull.NULL, reason);
             case PendingOp.AttachBlob blob ->
                     new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
+            case PendingOp.Stored stored -> stored.operation().unsent(reason);
             case PendingOp.Repeated repeated -> of(repeated.edit(), reason);
         };
     }

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * Replaces the export {@code onImport} of a module by a call of it. TeaVM runs no code of a program when it is
- * imported.
+ * imported. Also replaces calls of {@code dynamicImport} by the operator {@code import}, which TeaVM cannot parse.
  */
 final class ImportHook {
     private static final Pattern EXPORT = Pattern
@@ -13,8 +13,10 @@ final class ImportHook {
 
     private ImportHook() {}
 
-    /** Returns the changed module, or the same if it has no such export. */
-    static String call(String module) {
+    /** Returns the changed module, or the same if it has neither. */
+    static String call(String compiled) {
+        // The comments keep bundlers for browsers from looking for the module.
+        String module = compiled.replace("dynamicImport(", "import(/* @vite-ignore */ /* webpackIgnore: true */ ");
         Matcher export = EXPORT.matcher(module);
         return export.find()
                 ? module.substring(0, export.end(1)) + module.substring(export.end()) + "\n" + export.group(2) + "();\n"

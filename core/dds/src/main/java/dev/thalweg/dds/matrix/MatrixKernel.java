@@ -62,6 +62,11 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent> {
     }
 
     @Override
+    public MatrixOperation restore(JsonValue contents, int at) throws ProtocolException {
+        return read(contents);
+    }
+
+    @Override
     public List<MatrixEvent> detached(MatrixOperation operation) {
         Axis axis = operation.axis;
         if (axis == null) {

@@ -9,9 +9,12 @@ import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A journal in which clients keep documents on a device, with the documents that this program has open in it.
@@ -42,6 +45,8 @@ public class DeviceStore {
     public final Ids ids;
     /** The open documents. */
     public final List<Open> open;
+
+    private final Set<String> claimed = new HashSet<>();
 
     /** A document that is open. */
     public interface Open {
@@ -79,6 +84,16 @@ public class DeviceStore {
     /** Provides the journal that has the stream {@link #OWNER}. Stores with a journal per document override it. */
     public void ownerJournal(Outcome<Journal> outcome) {
         outcome.succeeded(journal);
+    }
+
+    /**
+     * Reserves a stream for one client. Stores that several programs use at the same time override it.
+     *
+     * @param patient whether to wait a moment for a client that is ending
+     * @param result  receives the task that ends the reservation, or null if another client has the stream
+     */
+    public void claim(String stream, boolean patient, Consumer<@Nullable Runnable> result) {
+        result.accept(claimed.add(stream) ? () -> claimed.remove(stream) : null);
     }
 
     /** Makes the other clients that have a document open read its new records. */

@@ -1,6 +1,8 @@
 package dev.thalweg.testkit.browser;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Playwright;
 import dev.thalweg.testkit.process.ProcessCommand;
@@ -67,6 +69,13 @@ public final class Browsers implements AutoCloseable {
             playwright.close();
             throw failure;
         }
+    }
+
+    /** Starts another browser, whose data stay in a folder. Closing the result ends it. */
+    public BrowserContext launchWithProfile(Path profile) {
+        var options = new BrowserType.LaunchPersistentContextOptions().setHeadless(true).setArgs(flags());
+        installed().ifPresent(options::setExecutablePath);
+        return playwright.chromium().launchPersistentContext(profile, options);
     }
 
     /** Returns the browser, in which each test opens a context of its own. */

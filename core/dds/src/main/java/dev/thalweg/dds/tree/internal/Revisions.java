@@ -97,6 +97,10 @@ final class Revisions {
         if (revision.number == 0) {
             return JsonValue.of(ROOT);
         }
+        if (author != null) {
+            // A restored edit of another session. Operations that name it are encoded again before they are sent.
+            return JsonValue.of(DocumentIds.uuid(revision.session.uuid, revision.number));
+        }
         throw new IllegalStateException(
                 "id " + revision.number + " of session " + revision.session.uuid + " has not been allocated");
     }

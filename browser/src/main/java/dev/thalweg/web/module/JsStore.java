@@ -1,0 +1,178 @@
+package dev.thalweg.web.module;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.StoredContainer;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.internal.DeviceStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
+import org.teavm.jso.JSObject;
+
+/** The option {@code store} of service documents: a database in browsers, and a folder in Node.js. */
+/*
+ * The access to folders is in thalweg-local.js, which only Node.js imports. So a process has one lock on a folder,
+ * whichever kinds of documents it keeps there.
+ */
+final class JsStore {
+    private final StoredContainer stored;
+    private final List<Outcome<Boolean>> closing = new ArrayList<>();
+    private boolean released;
+    private @Nullable Failure damage;
+
+    private JsStore(StoredContainer stored, @Nullable Failure damage) {
+        this.stored = stored;
+        this.damage = damage;
+    }
+
+    @JSFunctor
+    private interface Received extends JSObject {
+        void accept(boolean received);
+    }
+
+    /** Opens a document; see {@link StoredContainer#open}. */
+    static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
+            Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
+        // The second argument releases the store, and then runs a task.
+        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, url, services,
+                schema, online, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
+                    JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
+                    stored.whenClosed(() -> release.accept(opened::released));
+                    outcome.succeeded(opened);
+                }));
+        if (TextStore.hasDatabases()) {
+            DatabaseStore.open(name, Outcome.then(outcome, store -> open.accept(store, then -> {
+                store.close();
+                then.run();
+            })));
+            return;
+        }
+        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()), Outcome.then(outcome, file -> {
+            Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
+                    DeviceStore.always(then));
+            FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome),
+                    store -> open.accept(store, release)));
+        }));
+    }
+
+    private void released() {
+        released = true;
+        Failure loss = stored.loss();
+        while (!closing.isEmpty()) {
+            if (loss == null) {
+                closing.remove(0).succeeded(true);
+            } else {
+                closing.remove(0).failed(loss);
+            }
+        }
+    }
+
+    /** Deletes all documents of a store. */
+    static Object clear(JSObject store, JSObject options) {
+        Errors.install();
+        if (!TextStore.hasDatabases()) {
+            return clearFolder(localModule(), store, options);
+        }
+        return JsPromises.<Boolean>start(Js.undefined(),
+                outcome -> TextStore.clearDatabase(Js.text(store, "store"), TextStore.isSet(options, "force"), outcome),
+                done -> Js.undefined());
+    }
+
+    /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */
+    static JsStore require(@Nullable JsStore store) {
+        if (store == null) {
+            throw new IllegalStateException("the document was opened without a store");
+        }
+        return store;
+    }
+
+    Container container() {
+        return stored.container();
+    }
+
+    void whenStored(Outcome<Boolean> outcome) {
+        stored.whenStored(outcome);
+    }
+
+    /** Reports when a closed container no longer uses the store. Fails if edits are lost. */
+    void whenClosed(Container closed, Outcome<Boolean> outcome) {
+        if (closed != stored.container()) {
+            outcome.succeeded(true);
+            return;
+        }
+        closing.add(outcome);
+        if (released) {
+            released();
+        }
+    }
+
+    void onUnsentEdit(JSObject listener) {
+        JSObject function = Js.function(listener, "listener");
+        stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(json(edit)), received -> {
+            if (received) {
+                outcome.succeeded(true);
+            } else {
+                outcome.failed(Failure.permanent(0, "the listener has failed"));
+            }
+        }));
+    }
+
+    void onFailure(JSObject listener) {
+        JSObject function = Js.function(listener, "listener");
+        Failure found = damage;
+        damage = null;
+        if (found != null) {
+            call(function, Errors.of(found));
+        }
+        stored.onFailure(failure -> call(function, Errors.of(failure)));
+    }
+
+    /** Returns edits as JavaScript sees them. */
+    static JSObject edits(List<UnsentEdit> unsent) {
+        List<JsonValue> edits = new ArrayList<>();
+        unsent.forEach(edit -> edits.add(json(edit)));
+        return Js.array(edits);
+    }
+
+    private static JsonValue json(UnsentEdit edit) {
+        return Plain.object().put("path", edit.path()).put("operation", edit.operation()).put("reason", edit.reason())
+                .build();
+    }
+
+    private static JSObject localModule() {
+        return load("./thalweg-local.js");
+    }
+
+    /* The build replaces this function by the operator `import`, which TeaVM cannot parse. */
+    @JSBody(params = "name", script = "return dynamicImport(name);")
+    private static native JSObject load(String name);
+
+    @JSBody(params = "module", script = """
+            return function(store, id) {
+              return module.then(function(local) { return local.clearStore.openDocumentFile(store, id); });
+            };""")
+    private static native JSObject openFile(JSObject module);
+
+    @JSBody(params = {"module", "store", "options"},
+            script = "return module.then(function(local) { return local.clearStore(store, options); });")
+    private static native JSObject clearFolder(JSObject module, JSObject store, JSObject options);
+
+    @JSBody(params = {"listener", "edit", "done"}, script = """
+            new Promise(function(resolve) { resolve(listener(edit)); }).then(
+              function() { done(true); },
+              function(error) { console.error(error); done(false); });""")
+    private static native void deliver(JSObject listener, JSObject edit, Received done);
+
+    @JSBody(params = {"listener", "value"}, script = "listener(value);")
+    private static native void call(JSObject listener, JSObject value);
+}

@@ -1,0 +1,232 @@
+package dev.thalweg.container;
+
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.SequencedMessage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the container of a {@link StoredCopy}, without the service. */
+final class Replay {
+    private final ContainerServices services;
+    private final String documentId;
+    private final ContainerSchema schema;
+    private final StoredCopy copy;
+    private StoredBatches current;
+
+    /**
+     * Applies the messages and batches of a copy. If its batches no longer describe the container afterwards, they are
+     * replaced.
+     *
+     * @throws ProtocolException if the copy cannot be used
+     */
+    Replay(ContainerServices services, String documentId, ContainerSchema schema, StoredCopy copy)
+            throws ProtocolException {
+        this.services = services;
+        this.documentId = documentId;
+        this.schema = schema;
+        this.copy = copy;
+        current = load(copy.start);
+        boolean rebuilt = false;
+        for (StoredBatch batch : copy.batches) {
+            rebuilt |= advance(batch.at);
+            current.restore(batch);
+        }
+        rebuilt |= advance(copy.end());
+        if (rebuilt || !current.copy.unsent.isEmpty()) {
+            rebase();
+        }
+    }
+
+    /** Returns the container, which is not connected. */
+    StoredBatches result() {
+        current.container.history.doubt();
+        current.copy = copy;
+        return current;
+    }
+
+    /**
+     * Adds the pending edits of another client, whose copy ends with the same message. Its batches are rebased as if
+     * the service had sequenced those of this copy, and keep their ids.
+     */
+    void merge(StoredCopy other) throws ProtocolException {
+        Replay theirs = new Replay(services, documentId, schema, other);
+        int end = copy.end();
+        rebase();
+        for (PendingBatch batch : current.container.submissions.pending.batches) {
+            List<PendingOp> applied = new ArrayList<>(batch.operations);
+            // Ids would become final with values that the service does not give them.
+            applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
+            OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
+            other.messages.add(new SequencedMessage("stored", other.end() + 1,
+                    current.container.minimumSequenceNumber(), other.end() + 1 - end, end, message.type(),
+                    message.contents(), message.metadata(), null, null, 0));
+        }
+        theirs.advance(other.end());
+        // If both copies have a batch, what it withholds is still pending in this one.
+        theirs.current.copy.replaceUnsent(List.of());
+        theirs.rebase();
+        theirs.current.container.dispose();
+        for (StoredBatch batch : other.batches) {
+            StoredBatch moved = batch.movedTo(end, batch.operations);
+            current.restore(moved);
+            copy.batches.add(moved);
+        }
+        copy.addUnsent(other.unsent);
+    }
+
+    private void rebase() {
+        copy.replaceBatches(current.rebase(copy.end(), copy.end()));
+        copy.addUnsent(current.copy.unsent);
+        current.copy.replaceUnsent(List.of());
+    }
+
+    private StoredBatches load(int sequenceNumber) throws ProtocolException {
+        StoredSummary base = copy.base;
+        if (base == null) {
+            throw new ProtocolException("there is no summary");
+        }
+        Container container = Loader.read(services, schema, base);
+        StoredBatches batches = new StoredBatches(container);
+        container.begin(services.service().open(documentId), SummaryBase.of(base),
+                SummaryBase.protocol(base).minimumSequenceNumber(), List.of(), null);
+        // The service's next summary cannot refer to this one.
+        container.summarizer.start(container.service(), null);
+        container.writer.loaded = SummaryBase.of(base);
+        if (copy.atStart != null) {
+            container.history.processed(copy.atStart);
+        }
+        while (container.sequenceNumber() < sequenceNumber) {
+            next(container);
+        }
+        return batches;
+    }
+
+    private void next(Container container) throws ProtocolException {
+        int sequenceNumber = container.sequenceNumber() + 1;
+        SequencedMessage message = copy.message(sequenceNumber);
+        if (message != null) {
+            container.deltas.receive(List.of(message));
+        }
+        if (container.disposed() || container.sequenceNumber() != sequenceNumber) {
+            throw new ProtocolException("message " + sequenceNumber + " cannot be applied");
+        }
+    }
+
+    /* Returns whether there was a conflict. */
+    private boolean advance(int sequenceNumber) throws ProtocolException {
+        boolean rebuilt = false;
+        while (current.container.sequenceNumber() < sequenceNumber) {
+            next(current.container);
+            if (current.conflictAt > 0) {
+                resolve(sequenceNumber);
+                rebuilt = true;
+            }
+        }
+        return rebuilt;
+    }
+
+    /*
+     * Continues in a container for which the conflicting batches are remote. The batches before them are concurrent
+     * with them. Those after them were made for the state with them, so they are applied where that state is the same.
+     */
+    private void resolve(int limit) throws ProtocolException {
+        StoredBatches stopped = current;
+        int before = stopped.conflictAt - 1;
+        List<StoredBatch> all = stopped.rebase(before, before);
+        stopped.container.dispose();
+        int first = 0;
+        while (first < all.size() && !StoredBatch.contains(stopped.conflicting, all.get(first).id)) {
+            first++;
+        }
+        int after = skip(all, first, stopped.conflicting);
+        int end = stopped.conflictAt;
+        // A client sends all its batches at once. Taking them together saves loading the document for each.
+        for (int next = end + 1; next <= limit && Objects.equals(sender(next), sender(end)); next++) {
+            MessageDecoder.Marks marks = MessageDecoder.marks(Objects.requireNonNull(copy.message(next)));
+            int further = skip(all, after, marks);
+            if (further > after || Boolean.FALSE.equals(marks.batch())) {
+                after = further;
+                end = next;
+            } else if (marks.batchId() != null) {
+                break;
+            }
+        }
+        reportWithheld(stopped, Outbox.part(all, first, after), end);
+        current = load(before, all, first);
+        current.copy = stopped.copy;
+        advance(end);
+        if (after < all.size()) {
+            Container expected = load(before, all, after).container;
+            Map<String, Boolean> unchanged = new HashMap<>();
+            for (StoredBatch batch : Outbox.part(all, after, all.size())) {
+                List<StoredOperation> operations = new ArrayList<>();
+                for (StoredOperation operation : batch.operations) {
+                    boolean valid = operation.kind != StoredOperation.DEPENDENT
+                            || unchanged.computeIfAbsent(StoredOperation.path(operation.envelope()),
+                                    path -> state(expected, path).equals(state(current.container, path)));
+                    operations.add(valid ? operation : operation.withoutState());
+                }
+                current.restore(batch.movedTo(end, operations));
+            }
+            expected.dispose();
+        }
+    }
+
+    /* Reports the withheld operations of batches that another client has sent without them. */
+    private void reportWithheld(StoredBatches stopped, List<StoredBatch> batches, int end) throws ProtocolException {
+        // The operations may have been rebased, so only their channels can be compared.
+        Set<String> sequenced = new HashSet<>();
+        stopped.conflictingEnvelopes.forEach(envelope -> sequenced.add(StoredOperation.path(envelope.value())));
+        ChunkReassembler chunks = new ChunkReassembler();
+        for (int next = stopped.conflictAt + 1; next <= end; next++) {
+            SequencedMessage message = Objects.requireNonNull(copy.message(next));
+            if (message.type() == MessageType.OP
+                    && MessageDecoder.decode(message, "", chunks) instanceof MessageDecoder.Content.Envelopes content) {
+                content.envelopes().forEach(envelope -> sequenced.add(StoredOperation.path(envelope.value())));
+            }
+        }
+        for (StoredBatch batch : batches) {
+            for (StoredOperation operation : batch.operations) {
+                if (operation.kind == StoredOperation.WITHHELD
+                        && !sequenced.contains(StoredOperation.path(operation.envelope()))) {
+                    stopped.copy.addUnsent(List.of(operation.unsent(StoredBatches.NOT_REPEATED)));
+                }
+            }
+        }
+    }
+
+    private StoredBatches load(int sequenceNumber, List<StoredBatch> batches, int count) throws ProtocolException {
+        StoredBatches loaded = load(sequenceNumber);
+        Outbox.part(batches, 0, count).forEach(loaded::restore);
+        return loaded;
+    }
+
+    private static int skip(List<StoredBatch> batches, int from, MessageDecoder.Marks marks) {
+        int next = from;
+        while (next < batches.size() && StoredBatch.contains(marks, batches.get(next).id)) {
+            next++;
+        }
+        return next;
+    }
+
+    private @Nullable String sender(int sequenceNumber) {
+        return Objects.requireNonNull(copy.message(sequenceNumber)).clientId();
+    }
+
+    private static JsonValue state(Container container, String path) {
+        Channel channel = container.stores.resolve(path);
+        SharedObject<?, ?> object = channel == null ? null : channel.object();
+        return object == null ? JsonNull.NULL : object.snapshot();
+    }
+}

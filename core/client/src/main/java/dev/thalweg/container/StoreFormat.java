@@ -1,0 +1,201 @@
+package dev.thalweg.container;
+
+import dev.thalweg.bytes.Utf8;
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonReader;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.storage.SummaryBuilder;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The contents of the records of a {@link StoreSlot}, as described in {@code docs/stores.md}. */
+final class StoreFormat {
+    private static final int VERSION = 1;
+
+    private final StoredCopy copy;
+    private int number;
+    /* Whether a record is missing since the last summary. The state after it is unknown. */
+    private boolean interrupted;
+    private String texts = "";
+    private int position;
+
+    /** Whether the last record had a summary. */
+    boolean hadSummary;
+
+    /** Creates a reader that adds records to a copy. */
+    StoreFormat(StoredCopy copy) {
+        this.copy = copy;
+    }
+
+    /** Returns the number of the last record that was read. */
+    int number() {
+        return number;
+    }
+
+    /** Returns whether a record is missing that the copy needs. */
+    boolean isInterrupted() {
+        return interrupted;
+    }
+
+    /** Notes a record that cannot be read. */
+    void skip() {
+        interrupted = true;
+    }
+
+    /**
+     * Reads the next record.
+     *
+     * @return false if it has the format of a later version
+     */
+    boolean read(byte[] contents) throws ProtocolException {
+        texts = Utf8.decode(contents);
+        position = texts.indexOf('\n') + 1;
+        JsonReader reader = new JsonReader(texts.substring(0, position), MessageBody.CONTENTS);
+        List<SequencedMessage> messages = new ArrayList<>();
+        JsonObject.Builder members = JsonObject.builder();
+        reader.beginObject();
+        for (String name = reader.nextName(); name != null; name = reader.nextName()) {
+            if (name.equals("messages")) {
+                reader.beginArray();
+                while (reader.nextElement()) {
+                    messages.add(SequencedMessage.read(reader));
+                }
+            } else {
+                members.put(name, reader.value());
+            }
+        }
+        JsonObject json = members.build();
+        if (json.number("version") != VERSION) {
+            return false;
+        }
+        int expected = number + 1;
+        number = json.integer("number", 0, Integer.MAX_VALUE);
+        hadSummary = json.has("summary");
+        if (hadSummary) {
+            StoredSummary base = new StoredSummary(json.string("handle"), tree(json.object("summary")));
+            copy.messages.clear();
+            copy.replaceBase(base, SummaryBase.of(base).sequenceNumber(), messages.isEmpty() ? null : messages.get(0));
+            copy.replaceBatches(new ArrayList<>());
+            interrupted = false;
+        } else {
+            interrupted |= number != expected;
+            changes(json, messages);
+        }
+        return true;
+    }
+
+    private void changes(JsonObject json, List<SequencedMessage> messages) throws ProtocolException {
+        if (!interrupted) {
+            copy.messages.addAll(messages);
+        }
+        if (json.optionalBool("reset", false)) {
+            copy.replaceBatches(new ArrayList<>());
+        }
+        for (JsonValue value : json.array("batches").values()) {
+            StoredBatch batch = StoredBatch.read(value);
+            copy.batches.add(interrupted ? withoutState(batch) : batch);
+        }
+        if (json.has("unsent")) {
+            List<UnsentEdit> unsent = new ArrayList<>();
+            for (JsonValue value : json.array("unsent").values()) {
+                JsonObject edit = JsonCasts.object(value, "unsent");
+                unsent.add(new UnsentEdit(edit.string("path"), edit.require("operation"), edit.string("reason")));
+            }
+            copy.replaceUnsent(unsent);
+        }
+        copy.clientId = json.string("clientId");
+        copy.readOnly = json.optionalBool("readOnly", false);
+    }
+
+    private StoredBatch withoutState(StoredBatch batch) {
+        List<StoredOperation> operations = new ArrayList<>();
+        batch.operations.forEach(operation -> operations.add(operation.withoutState()));
+        return batch.movedTo(copy.end(), operations);
+    }
+
+    private SummaryNode.Tree tree(JsonObject entries) throws ProtocolException {
+        SummaryBuilder tree = new SummaryBuilder();
+        for (int i = 0; i < entries.size(); i++) {
+            JsonValue entry = entries.value(i);
+            if (entry instanceof JsonObject folder) {
+                tree.put(entries.name(i), tree(folder));
+            } else if (entry instanceof JsonString id) {
+                tree.put(entries.name(i), new SummaryNode.Attachment(id.value()));
+            } else {
+                int rest = texts.length() - position;
+                int length = JsonCasts.integer(entry, "length", -rest, rest);
+                int from = position;
+                position += Math.abs(length);
+                tree.put(entries.name(i), new SummaryNode.Blob(texts.substring(from, position), length < 0));
+            }
+        }
+        return tree.build();
+    }
+
+    /** Returns a record with the summary of a copy. */
+    static byte[] summary(int number, StoredSummary base, @Nullable SequencedMessage last) {
+        StringBuilder texts = new StringBuilder("\n");
+        JsonWriter writer = begin(number, last == null ? List.of() : List.of(last));
+        write(base.tree(), writer.name("handle").string(base.handle()).name("summary"), texts);
+        return Utf8.encode(writer.endObject().toString() + texts);
+    }
+
+    /* The texts follow the JSON, so that they are neither escaped nor parsed twice. */
+    private static void write(SummaryNode.Tree tree, JsonWriter writer, StringBuilder texts) {
+        writer.beginObject();
+        tree.entries().forEach((name, node) -> {
+            if (node instanceof SummaryNode.Tree folder) {
+                write(folder, writer.name(name), texts);
+            } else if (node instanceof SummaryNode.Blob blob) {
+                writer.name(name).number(blob.base64() ? -blob.content().length() : blob.content().length());
+                texts.append(blob.content());
+            } else if (node instanceof SummaryNode.Attachment attachment) {
+                writer.name(name).string(attachment.id());
+            }
+        });
+        writer.endObject();
+    }
+
+    /**
+     * Returns a record with changes of a copy.
+     *
+     * @param messages the number of its messages that earlier records have
+     * @param batches  the same for its batches, or -1 to replace theirs
+     * @param unsent   whether its unsent edits have changed
+     */
+    static byte[] changes(int number, StoredCopy copy, int messages, int batches, boolean unsent) {
+        JsonWriter writer = begin(number, Outbox.part(copy.messages, messages, copy.messages.size()));
+        writer.name("clientId").string(copy.clientId).name("readOnly").bool(copy.readOnly);
+        writer.name("reset").bool(batches < 0).name("batches").beginArray();
+        for (int i = Math.max(0, batches); i < copy.batches.size(); i++) {
+            copy.batches.get(i).write(writer);
+        }
+        writer.endArray();
+        if (unsent) {
+            writer.name("unsent").beginArray();
+            for (UnsentEdit edit : copy.unsent) {
+                writer.beginObject().name("path").string(edit.path()).name("operation").value(edit.operation())
+                        .name("reason").string(edit.reason()).endObject();
+            }
+            writer.endArray();
+        }
+        return Utf8.encode(writer.endObject() + "\n");
+    }
+
+    private static JsonWriter begin(int number, List<SequencedMessage> messages) {
+        JsonWriter writer = new JsonWriter();
+        writer.beginObject().name("version").number(VERSION).name("number").number(number);
+        writer.name("messages").beginArray();
+        messages.forEach(message -> message.write(writer));
+        return writer.endArray();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.thalweg.container;
+
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.JournalEntry;
+import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.DocumentLog;
+import dev.thalweg.replication.internal.LogRecord;
+import dev.thalweg.replication.internal.StoredState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The stream in which one client at a time keeps its {@link StoredCopy} of a document. */
+/*
+ * A claim tells other clients to leave the stream alone. Safety does not depend on it, because browsers lack locks
+ * outside of secure contexts: every append names the version that it expects.
+ *
+ * The summary is a record and not the snapshot of the stream, which IndexedDB would rewrite with each append.
+ */
+final class StoreSlot {
+    private static final int MIN_BYTES = 64 * 1024;
+
+    final String stream;
+    /** What the stream had when it was read. */
+    final StoredCopy copy = new StoredCopy();
+    StoredState state = new StoredState();
+    /** Whether a record was damaged. */
+    boolean damaged;
+    /** The size of the records after the summary, in bytes. */
+    double recordBytes;
+
+    private final DeviceStore store;
+    private @Nullable Runnable claim;
+    private int version;
+    private int number;
+    private double summaryBytes;
+    /* What the stream has of which copy. */
+    private @Nullable StoredCopy written;
+    private int baseReplacements;
+    private int batchReplacements;
+    private int unsentReplacements;
+    private int messages;
+    private int batches;
+    /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
+    private @Nullable Consumer<List<JournalEntry>> inDoubt;
+
+    StoreSlot(DeviceStore store, String stream) {
+        this.store = store;
+        this.stream = stream;
+    }
+
+    boolean isClaimed() {
+        return claim != null;
+    }
+
+    /** Claims the slot if it is free, and then runs a task. */
+    void claim(boolean patient, Runnable then) {
+        store.claim(stream, patient, release -> {
+            claim = release;
+            then.run();
+        });
+    }
+
+    void release() {
+        Runnable held = claim;
+        claim = null;
+        if (held != null) {
+            held.run();
+        }
+    }
+
+    /** Reads the stream. The outcome receives false if a later version has written it. */
+    void read(Outcome<Boolean> outcome) {
+        DocumentLog.readRecords(store.journal, stream, 0, new ArrayList<>(), Outcome.then(outcome, entries -> {
+            StoreFormat format = new StoreFormat(copy);
+            for (JournalEntry entry : entries) {
+                version = entry.version();
+                try {
+                    if (!(entry instanceof JournalEntry.Intact intact)) {
+                        format.skip();
+                        continue;
+                    }
+                    LogRecord record = new LogRecord(intact.bytes());
+                    if (!format.read(record.contents)) {
+                        outcome.succeeded(false);
+                        return;
+                    }
+                    state = record.state;
+                    summaryBytes = format.hadSummary ? intact.bytes().length : summaryBytes;
+                    recordBytes = format.hadSummary ? 0 : recordBytes + intact.bytes().length;
+                } catch (ProtocolException e) {
+                    format.skip();
+                }
+            }
+            number = format.number();
+            damaged = format.isInterrupted();
+            if (!damaged) {
+                note(copy).run();
+            }
+            outcome.succeeded(true);
+        }));
+    }
+
+    /**
+     * Returns whether the records are so large that a new summary adds only a constant to the cost of each.
+     *
+     * @param idle whether nobody is editing, so that a faster opening is worth a larger constant
+     */
+    boolean needsSummary(StoredCopy source, boolean idle) {
+        return source.baseReplacements == baseReplacements
+                && recordBytes >= Math.max(MIN_BYTES, idle ? summaryBytes / 8 : summaryBytes);
+    }
+
+    /* Returns a task that notes that the stream has what a copy has now. */
+    private Runnable note(StoredCopy source) {
+        int[] counts = {source.baseReplacements, source.batchReplacements, source.unsentReplacements,
+            source.messages.size(), source.batches.size()};
+        return () -> {
+            written = source;
+            baseReplacements = counts[0];
+            batchReplacements = counts[1];
+            unsentReplacements = counts[2];
+            messages = counts[3];
+            batches = counts[4];
+        };
+    }
+
+    /**
+     * Writes what the stream lacks of a copy, atomically. Call it only after the outcome of the previous call.
+     *
+     * @param outcome fails with {@link Journal#STALE} if another client has written or deleted the stream
+     */
+    void write(StoredCopy source, Outcome<Boolean> outcome) {
+        Consumer<List<JournalEntry>> failed = inDoubt;
+        if (failed != null) {
+            DocumentLog.readRecords(store.journal, stream, version, new ArrayList<>(), Outcome.then(outcome, found -> {
+                inDoubt = null;
+                failed.accept(found);
+                write(source, outcome);
+            }));
+            return;
+        }
+        boolean whole = source != written || source.baseReplacements != baseReplacements;
+        StoredSummary base = whole ? source.base : null;
+        state.unsent = source.hasEdits();
+        List<byte[]> records = new ArrayList<>();
+        if (base != null) {
+            records.add(LogRecord.encode("", state, StoreFormat.summary(number + 1, base, source.atStart)));
+        }
+        byte[] changes = LogRecord.encode("", state, StoreFormat.changes(number + records.size() + 1, source,
+                whole ? 0 : messages, whole || source.batchReplacements != batchReplacements ? -1 : batches,
+                whole || source.unsentReplacements != unsentReplacements));
+        records.add(changes);
+        int size = Math.max(changes.length, records.get(0).length);
+        if (size > JournalLimits.MAX_RECORD) {
+            outcome.failed(Failure.permanent(0, "a record has " + size + " bytes, the limit is "
+                    + JournalLimits.MAX_RECORD));
+            return;
+        }
+        Runnable note = note(source);
+        int before = version;
+        Runnable appended = () -> {
+            version += records.size();
+            number += records.size();
+            if (base != null) {
+                summaryBytes = records.get(0).length;
+                recordBytes = 0;
+            }
+            recordBytes += changes.length;
+            note.run();
+        };
+        inDoubt = found -> {
+            if (found.size() == records.size() && found.get(found.size() - 1) instanceof JournalEntry.Intact last
+                    && Arrays.equals(last.bytes(), changes)) {
+                appended.run();
+            }
+        };
+        store.journal.append(stream, before, records, Outcome.then(outcome, extent -> {
+            inDoubt = null;
+            appended.run();
+            if (base == null || before == 0) {
+                outcome.succeeded(true);
+            } else {
+                store.journal.truncate(stream, before, DeviceStore.always(() -> outcome.succeeded(true)));
+            }
+        }));
+    }
+
+    /** Deletes the stream unless another client has written it, releases it, and runs a task. */
+    void delete(Runnable then) {
+        Outcome<StreamExtent> done = DeviceStore.always(() -> {
+            release();
+            then.run();
+        });
+        // After this record, a client that still uses the stream without a claim continues in another one.
+        state.unsent = false;
+        byte[] end = LogRecord.encode("", state, StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, true));
+        store.journal.append(stream, version, List.of(end),
+                Outcome.then(done, extent -> store.journal.delete(stream, done)));
+    }
+}

@@ -1,0 +1,470 @@
+package dev.thalweg.container;
+
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.SequencedMessage;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pending batches of a container that is kept in a store. Other clients may have the same batches: the one that
+ * stored them, and any that opened a copy of the store. Whoever sends a batch first, it is applied once.
+ */
+/*
+ * A message of another connection acknowledges the oldest pending batch only if this container would have sent the same
+ * operations at the message's reference sequence number. A DDS then cannot tell it from its own. Anything else is a
+ * conflict: the container stops before the message, and Replay builds another one in which the message is remote.
+ */
+final class StoredBatches implements StoreHooks, PendingOp.Owner {
+    static final String NOT_REPEATED = "it has a result, or depends on a state that the store lacks";
+
+    /** The owner of a container that the application uses. */
+    interface Owner {
+        /** Called when the copy has changed. */
+        void changed(boolean urgent);
+
+        /** Called when the container has stopped at a conflict. */
+        void conflict();
+
+        void onReplacement(Listener<? super Replacement> listener);
+    }
+
+    final Container container;
+    /** Receives the messages, the batches and the unsent edits. */
+    StoredCopy copy = new StoredCopy();
+    @Nullable Owner owner;
+    /** The sequence number of the message at which the container has stopped, or 0. */
+    int conflictAt;
+    /** The batches and operations in that message. */
+    MessageDecoder.Marks conflicting = MessageDecoder.Marks.NONE;
+    List<MessageDecoder.Envelope> conflictingEnvelopes = List.of();
+
+    private final Submissions submissions;
+    private final ArrayDeque<PendingBatch> pending;
+    private final StoredBlobs blobs;
+    private final String origin;
+    private int number;
+    private final Set<String> origins = new HashSet<>();
+    private final Set<String> withheldPaths = new HashSet<>();
+    private boolean sending;
+    /* The client whose batch of several messages has been acknowledged partially. */
+    private @Nullable String continuing;
+    private String acknowledgedBy = "";
+    private int acknowledgedAt;
+    private int acknowledgedByOtherAt;
+
+    StoredBatches(Container container) {
+        this.container = container;
+        submissions = container.submissions;
+        pending = submissions.pending.batches;
+        blobs = new StoredBlobs(container, this);
+        origin = container.services.ids().uuid();
+        origins.add(StoredBatch.origin(RecentBatches.id(origin, 0)));
+        container.store = this;
+    }
+
+    @Override
+    public String nextBatchId() {
+        return RecentBatches.id(origin, ++number);
+    }
+
+    @Override
+    public void added(PendingBatch batch) {
+        if (conflictAt > 0) {
+            batch.reference = conflictAt - 1;
+        }
+        copy.batches.add(StoredBatch.of(batch, batch.reference));
+        changed(false);
+    }
+
+    @Override
+    public void processing(SequencedMessage message) {
+        String clientId = message.clientId();
+        if (clientId != null && submissions.expects(clientId)) {
+            acknowledged(clientId, message.sequenceNumber());
+        }
+        if (owner != null) {
+            copy.messages.add(message);
+            changed(false);
+        }
+    }
+
+    @Override
+    public @Nullable String predecessor() {
+        return !pending.isEmpty() && pending.getFirst().inherited ? copy.clientId : null;
+    }
+
+    @Override
+    public boolean prepare() {
+        return blobs.prepare();
+    }
+
+    @Override
+    public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
+        blobs.upload(bytes, outcome);
+    }
+
+    @Override
+    public void onReplacement(Listener<? super Replacement> listener) {
+        if (owner != null) {
+            owner.onReplacement(listener);
+        }
+    }
+
+    private void changed(boolean urgent) {
+        if (owner != null) {
+            owner.changed(urgent);
+        }
+    }
+
+    /** Returns whether the sequenced state is that after a complete batch. */
+    boolean isBetweenBatches() {
+        return conflictAt == 0 && continuing == null && !container.inbound.insideBatch();
+    }
+
+    /** Makes a stored batch pending. The container must have the state to which it applies. */
+    void restore(StoredBatch stored) {
+        submissions.referTo(stored.reference);
+        PendingBatch batch = new PendingBatch(submissions.collect(() -> stored.operations.forEach(this::restore)),
+                stored.id);
+        submissions.referTo(container.sequenceNumber());
+        batch.reference = stored.reference;
+        batch.inherited = true;
+        origins.add(StoredBatch.origin(stored.id));
+        submissions.pending.add(batch);
+    }
+
+    private void restore(StoredOperation operation) {
+        JsonObject envelope = operation.envelope();
+        String path = StoredOperation.path(envelope);
+        boolean withheld = operation.kind == StoredOperation.WITHHELD
+                || operation.kind == StoredOperation.DEPENDENT && withheldPaths.contains(path);
+        if (withheld || path.isEmpty() || !apply(operation.text, envelope, path)) {
+            if (operation.kind == StoredOperation.DEPENDENT) {
+                withheldPaths.add(path);
+            }
+            submit(operation.withoutState());
+        }
+    }
+
+    /** Submits an operation that is applied when it is sequenced. */
+    void submit(StoredOperation operation) {
+        blobs.add(operation);
+        submissions.submit(new PendingOp.Stored(this, operation));
+    }
+
+    private boolean apply(String text, JsonObject envelope, String path) {
+        DataStores stores = container.stores;
+        JsonValue edit = StoredOperation.edit(envelope);
+        try {
+            if (edit != null) {
+                Channel channel = stores.resolve(path);
+                SharedObject<?, ?> object = channel == null || channel.quarantine() != null ? null : channel.object();
+                return object != null && ChannelDriver.restore(object, edit);
+            }
+            // The sequence number -1 marks what other clients cannot see yet.
+            OperationContext unsequenced = new OperationContext(-1, -1, -1, "", container.quorum);
+            int slash = path.indexOf('/', 1);
+            if (slash < 0) {
+                stores.attach(envelope.require("contents"), unsequenced);
+                DataStore store = Objects.requireNonNull(stores.all().get(path.substring(1)));
+                store.channels().values().forEach(Channel::attachWithStore);
+                submissions.submit(new PendingOp.AttachStore(stores, store, text));
+            } else {
+                stores.process(envelope.require("contents"), unsequenced);
+                Channel channel = Objects.requireNonNull(stores.resolve(path));
+                submissions.submit(new PendingOp.Attach(stores,
+                        Objects.requireNonNull(stores.all().get(channel.dataStoreId())), channel, text));
+            }
+            return true;
+        } catch (ProtocolException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void acknowledge(PendingOp operation, OperationContext context) {
+        if (operation instanceof PendingOp.Stored stored) {
+            JsonObject metadata = stored.metadata();
+            container.inbound.apply(new MessageDecoder.Envelope(stored.operation().envelope(),
+                    metadata == null ? JsonObject.EMPTY : metadata), context);
+        }
+    }
+
+    @Override
+    public void resubmit(PendingOp operation) {
+        StoredOperation stored = StoredOperation.of(operation);
+        if (sending && stored.kind == StoredOperation.WITHHELD) {
+            copy.addUnsent(List.of(stored.unsent(NOT_REPEATED)));
+            return;
+        }
+        if (stored.isAllocation()) {
+            // A tree has just given its restored edits ids of this client.
+            return;
+        }
+        StoredOperation ready = sending ? blobs.uploaded(stored) : stored;
+        if (ready != null) {
+            submissions.submit(new PendingOp.Stored(this, ready));
+        }
+    }
+
+    @Override
+    public void rollback(PendingOp operation) {
+        blobs.remove(StoredOperation.of(operation).localId());
+    }
+
+    /**
+     * Expresses the pending batches in the present state, without sending them.
+     *
+     * @param at the sequence number of that state
+     * @return the batches, which replace those of the copy
+     */
+    List<StoredBatch> rebase(int at, int reference) {
+        List<StoredBatch> stored = new ArrayList<>();
+        List<UnsentEdit> dropped = new ArrayList<>();
+        submissions.referTo(reference);
+        // Restored edits of a tree get ids of this client, which a later batch may have allocated.
+        List<PendingOp> allocations = new ArrayList<>();
+        submissions.pending.forEach(operation -> {
+            if (operation instanceof PendingOp.Allocate) {
+                allocations.add(operation);
+            }
+        });
+        for (PendingBatch old : takeSeparately()) {
+            PendingBatch batch = new PendingBatch(submissions.collect(() -> old.operations.forEach(operation -> {
+                if (operation instanceof PendingOp.Allocate || StoredOperation.isDependent(operation)) {
+                    allocations.forEach(submissions::submit);
+                    allocations.clear();
+                }
+                if (!(operation instanceof PendingOp.Allocate)) {
+                    operation.owner().resubmit(operation);
+                }
+                if (operation.owner() instanceof Channel channel && channel.quarantine() != null) {
+                    dropped.add(UnsentEdit.of(operation, "its channel is quarantined: " + channel.quarantine()));
+                }
+            })), old.batchId);
+            batch.reference = reference;
+            batch.inherited = old.inherited;
+            submissions.pending.add(batch);
+            stored.add(StoredBatch.of(batch, at));
+        }
+        submissions.referTo(container.sequenceNumber());
+        copy.replaceBatches(stored);
+        copy.addUnsent(dropped);
+        return stored;
+    }
+
+    /* Removes the pending batches, and returns them as they were before they were joined and sent. */
+    private List<PendingBatch> takeSeparately() {
+        List<PendingBatch> all = new ArrayList<>();
+        for (PendingBatch batch : submissions.pending.drain()) {
+            List<PendingOp> remaining = batch.remaining();
+            boolean whole = remaining.size() == batch.operations.size();
+            for (PendingBatch part : whole && !batch.parts.isEmpty() ? batch.parts : List.of(batch)) {
+                PendingBatch unsent = new PendingBatch(whole ? part.operations : remaining,
+                        part.batchId == null ? nextBatchId() : part.batchId);
+                unsent.reference = part.reference;
+                unsent.inherited = part.inherited || batch.clientId() != null;
+                all.add(unsent);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void resubmit() {
+        sending = true;
+        rebase(container.sequenceNumber(), container.sequenceNumber());
+        sending = false;
+        continuing = null;
+        copy.clientId = String.valueOf(container.clientId());
+        List<PendingBatch> batches = submissions.pending.drain();
+        int limit = Submissions.joinedBytes(batches.size());
+        for (int next = 0; next < batches.size();) {
+            List<PendingBatch> parts = new ArrayList<>();
+            List<PendingOp> operations = new ArrayList<>();
+            String id = batches.get(next).batchId;
+            int bytes = 0;
+            do {
+                bytes += batches.get(next).bytes();
+                operations.addAll(batches.get(next).operations);
+                parts.add(batches.get(next++));
+            } while (next < batches.size() && bytes + batches.get(next).bytes() <= limit
+                    && StoredBatch.distance(id, batches.get(next).batchId) == parts.size());
+            PendingBatch joined = new PendingBatch(operations, id);
+            joined.parts = parts;
+            submissions.transmit(joined);
+        }
+        changed(true);
+    }
+
+    @Override
+    public boolean acknowledge(MessageDecoder.Content.Envelopes content, OperationContext context) {
+        MessageDecoder.Marks marks = content.marks();
+        String id = marks.batchId();
+        boolean continues = context.clientId().equals(continuing) && !pending.isEmpty();
+        if (continues) {
+            marks = new MessageDecoder.Marks(marks.batch(), pending.getFirst().batchId, 1);
+        } else if (id == null || !origins.contains(StoredBatch.origin(id)) || !hasAny(marks)) {
+            return false;
+        }
+        if (pending.getFirst().clientId() != null) {
+            // This client has sent the batch as well. The service rejects that, and everything after it.
+            takeSeparately().forEach(submissions.pending::add);
+            if (container.connection.sends()) {
+                container.connection.reconnect(Failure.temporary(0, "another client has sent the same edits"));
+            }
+        }
+        boolean last = continues ? Boolean.FALSE.equals(marks.batch()) : !Boolean.TRUE.equals(marks.batch());
+        if (matches(marks, content.envelopes(), last, context)
+                || rebaseTo(context) && matches(marks, content.envelopes(), last, context)) {
+            accept(marks, content.envelopes(), last, context);
+        } else {
+            conflictAt = context.sequenceNumber();
+            conflicting = marks;
+            conflictingEnvelopes = content.envelopes();
+            container.connection.outdate("another client has sent the same edits in another form");
+            if (owner != null) {
+                owner.conflict();
+            }
+        }
+        return true;
+    }
+
+    private boolean hasAny(MessageDecoder.Marks marks) {
+        for (PendingBatch batch : pending) {
+            int distance = StoredBatch.distance(batch.batchId, marks.batchId());
+            if (StoredBatch.contains(marks, batch.batchId) || distance >= 0 && distance < batch.parts.size()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* Returns the oldest pending batches, as far as a message has them. */
+    private List<PendingBatch> due(MessageDecoder.Marks marks) {
+        List<PendingBatch> due = new ArrayList<>();
+        for (PendingBatch batch : pending) {
+            if (due.size() == marks.batchCount()
+                    || StoredBatch.distance(marks.batchId(), batch.batchId) != due.size()) {
+                break;
+            }
+            due.add(batch);
+        }
+        return due;
+    }
+
+    /* `last` is whether the message ends its batch. It may continue with later batches, which this client lacks. */
+    private boolean matches(MessageDecoder.Marks marks, List<MessageDecoder.Envelope> envelopes, boolean last,
+            OperationContext context) {
+        List<PendingBatch> due = due(marks);
+        int reference = context.referenceSequenceNumber();
+        // The positions of a pending operation count those that were acknowledged before it.
+        boolean seen = (context.clientId().equals(acknowledgedBy) ? acknowledgedByOtherAt : acknowledgedAt) <= reference;
+        int next = 0;
+        for (PendingBatch batch : due) {
+            for (PendingOp operation : batch.operations) {
+                if (StoredOperation.isDependent(operation) && (!seen || batch.reference != reference)) {
+                    return false;
+                } else if (next < envelopes.size() && same(operation, envelopes.get(next))) {
+                    next++;
+                } else if (!isWithheld(operation) && (last || next < envelopes.size())) {
+                    return false;
+                }
+            }
+        }
+        if (due.isEmpty() || due.size() == marks.batchCount()) {
+            return !due.isEmpty() && next == envelopes.size();
+        }
+        for (PendingBatch batch : pending) {
+            if (StoredBatch.contains(marks, batch.batchId) && !due.contains(batch)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean same(PendingOp operation, MessageDecoder.Envelope envelope) {
+        StoredOperation stored = StoredOperation.of(operation);
+        return stored.envelope().equals(envelope.value())
+                && stored.localId().equals(StoredOperation.string(envelope.metadata(), "localId"));
+    }
+
+    static boolean isWithheld(PendingOp operation) {
+        return operation instanceof PendingOp.Stored stored && stored.operation().kind == StoredOperation.WITHHELD;
+    }
+
+    /* Repeats the resubmission of the other client, if nothing has happened since on which operations depend. */
+    private boolean rebaseTo(OperationContext context) {
+        int reference = context.referenceSequenceNumber();
+        for (PendingBatch batch : pending) {
+            for (PendingOp operation : batch.operations) {
+                if (StoredOperation.isDependent(operation) && operation.owner() instanceof Channel channel
+                        && channel.remoteAt() > reference) {
+                    return false;
+                }
+            }
+        }
+        rebase(context.sequenceNumber() - 1, reference);
+        return true;
+    }
+
+    private void accept(MessageDecoder.Marks marks, List<MessageDecoder.Envelope> envelopes, boolean last,
+            OperationContext context) {
+        List<PendingOp> acknowledged = new ArrayList<>();
+        List<PendingOp> rest = new ArrayList<>();
+        PendingBatch remainder = new PendingBatch(rest, marks.batchId());
+        remainder.inherited = true;
+        for (PendingBatch batch : due(marks)) {
+            submissions.pending.removeFirst();
+            remainder.reference = batch.reference;
+            for (PendingOp operation : batch.operations) {
+                if (acknowledged.size() < envelopes.size() && same(operation, envelopes.get(acknowledged.size()))) {
+                    acknowledged.add(operation);
+                } else if (last || acknowledged.size() < envelopes.size()) {
+                    copy.addUnsent(List.of(StoredOperation.of(operation).unsent(NOT_REPEATED)));
+                } else {
+                    rest.add(operation);
+                }
+            }
+        }
+        continuing = rest.isEmpty() ? null : context.clientId();
+        if (continuing != null) {
+            submissions.pending.addFirst(remainder);
+        }
+        acknowledged(context.clientId(), context.sequenceNumber());
+        if (envelopes.size() > 1) {
+            submissions.beginGroup();
+        }
+        for (int i = 0; i < envelopes.size(); i++) {
+            if (i >= acknowledged.size() || acknowledged.get(i) instanceof PendingOp.Stored) {
+                container.inbound.apply(envelopes.get(i), context);
+            } else {
+                acknowledged.get(i).owner().acknowledge(acknowledged.get(i), context);
+            }
+        }
+        container.connection.progress();
+        submissions.notifyIfSaved();
+    }
+
+    private void acknowledged(String clientId, int sequenceNumber) {
+        if (!clientId.equals(acknowledgedBy)) {
+            acknowledgedBy = clientId;
+            acknowledgedByOtherAt = acknowledgedAt;
+        }
+        acknowledgedAt = sequenceNumber;
+    }
+}

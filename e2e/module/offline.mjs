@@ -1,0 +1,76 @@
+// Keeps service documents in a folder. Prints the name of each part that works.
+// usage: node offline.mjs MODULE URL PROJECT FOLDER [ID], where PROJECT has the package ws. With ID, it edits and is killed.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+
+const [module, url, project, folder, killed] = process.argv.slice(2);
+const { clearStore, InsecureTokenProvider, SharedClaims, SharedCounter, SharedString, ThalwegClient } = await import(
+    pathToFileURL(resolve(module))
+);
+const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
+const tokenProvider = new InsecureTokenProvider("12345", "Ada");
+const online = new ThalwegClient({ url, tokenProvider, webSocket });
+const noNetwork = { fetchToken: () => Promise.reject(new Error("no network")) };
+const offline = new ThalwegClient({ url, tokenProvider: noNetwork, webSocket });
+const schema = { initialObjects: { votes: SharedCounter, notes: SharedString, seats: SharedClaims } };
+const store = join(folder, "desktop");
+
+if (killed) {
+    const board = await offline.open(killed, schema, { store });
+    board.initialObjects.votes.increment(1);
+    board.initialObjects.notes.insertText(0, "offline ");
+    void board.initialObjects.seats.claim("window", "Ada");
+    await board.stored();
+    process.kill(process.pid, "SIGKILL");
+}
+
+const created = await online.create(schema, { store, initialize: ({ notes }) => notes.insertText(0, "first") });
+const { id } = created;
+await created.close();
+assert.equal(spawnSync(process.execPath, [...process.argv.slice(1), id], { stdio: "inherit" }).signal, "SIGKILL");
+const reopened = await offline.open(id, schema, { store });
+assert.equal(reopened.initialObjects.notes.getText(), "offline first");
+await assert.rejects(clearStore(store), { status: 409 });
+reopened.disconnect();
+await reopened.close();
+console.log("killed");
+
+const laptop = join(folder, "laptop");
+await cp(store, laptop, { recursive: true, filter: (path) => !path.includes("lock.") });
+for (const each of [store, laptop]) {
+    const board = await online.open(id, schema, { store: each });
+    const unsent = await new Promise((received) => board.onUnsentEdit(received));
+    assert.equal(unsent.operation.key, "window");
+    await board.synced();
+    assert.equal(board.initialObjects.votes.value, 1);
+    await board.close();
+}
+const plain = await online.open(id, schema);
+assert.equal(plain.initialObjects.notes.getText(), "offline first");
+await assert.rejects(plain.stored(), /without a store/);
+await plain.close();
+console.log("copied");
+
+const file = join(laptop, (await readdir(laptop)).find((name) => name.endsWith(".journal")));
+const bytes = await readFile(file);
+bytes[200] ^= 0xff;
+await writeFile(file, bytes);
+const damaged = await online.open(id, schema, { store: laptop });
+assert.match((await new Promise((failed) => damaged.onStoreFailure(failed))).message, /damaged/);
+assert.equal(damaged.initialObjects.votes.value, 1);
+await damaged.close();
+console.log("damaged");
+
+const local = await import(pathToFileURL(join(dirname(resolve(module)), "thalweg-local.js")));
+const { session } = await local.openText(id, { url, tokenProvider, webSocket, store });
+const board = await online.open(id, schema, { store });
+await Promise.all([session.synced(), board.connected()]);
+await clearStore(store);
+assert.equal(session.state, "closed");
+assert.equal(board.disposed, true);
+assert.deepEqual((await readdir(store)).filter((name) => name.endsWith(".journal")), []);
+console.log("cleared");

@@ -1,0 +1,143 @@
+package dev.thalweg.stub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.dds.claims.SharedClaims;
+import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.ServerOptions;
+import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.storage.MemoryStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Service documents in folders, at a real server. */
+class DocumentStoreOnDeviceTest {
+    private record Board(SharedCounter votes, SharedString notes, SharedClaims seats) {
+        static final DocumentType<Board> TYPE = DocumentType.of(parts -> new Board(
+                parts.object("votes", SharedCounter.TYPE), parts.object("notes", SharedString.TYPE),
+                parts.object("seats", SharedClaims.TYPE)));
+    }
+
+    @TempDir
+    Path folder;
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private ThalwegServer server;
+
+    @BeforeEach
+    void editOffline() throws Exception {
+        server = ThalwegServer.start(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)),
+                new MemoryStore(), outcomes -> new MemoryJournal());
+        opened.add(server);
+        try (ThalwegClient client = online()) {
+            get(client.open("board", Board.TYPE, folder, board -> board.notes().insertText(0, "agenda")));
+        }
+        try (ThalwegClient client = client(refusing(Failure.temporary(0, "no network")))) {
+            SharedDocument<Board> board = get(client.openExisting("board", Board.TYPE, folder));
+            board.disconnect();
+            board.edit(now -> {
+                now.votes().increment(1);
+                now.notes().insertText(0, "offline ");
+                now.seats().claim("window", JsonValue.of("Ada"), outcome -> {});
+            });
+            get(board.stored());
+        }
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : opened.reversed()) {
+            each.close();
+        }
+    }
+
+    private static TokenProvider refusing(Failure failure) {
+        return (request, outcome) -> outcome.failed(failure);
+    }
+
+    private ThalwegClient online() {
+        return client(new InsecureTokenProvider("12345", "Ada"));
+    }
+
+    private ThalwegClient client(TokenProvider tokens) {
+        ThalwegClient client = ThalwegClient.at(server.address(), tokens);
+        opened.add(client);
+        return client;
+    }
+
+    private static <T> T get(CompletableFuture<T> future) throws Exception {
+        return future.get(60, TimeUnit.SECONDS);
+    }
+
+    private static void assertFails(CompletableFuture<?> future, int code) {
+        assertThatThrownBy(() -> get(future)).cause().isInstanceOfSatisfying(ServiceException.class,
+                e -> assertThat(e.failure().code()).isEqualTo(code));
+    }
+
+    @Test
+    void aFolderAndItsCopySendEachEditOnce(@TempDir Path copy) throws Exception {
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        var first = online().open("board", Board.TYPE, folder);
+        var second = online().open("board", Board.TYPE, copy);
+        for (SharedDocument<Board> board : List.of(get(first), get(second))) {
+            CompletableFuture<UnsentEdit> unsent = new CompletableFuture<>();
+            board.onUnsentEdit(unsent::complete);
+            get(board.synced());
+            assertThat(get(unsent).operation().toJson()).contains("window");
+        }
+        SharedDocument<Board> result = get(online().open("board", Board.TYPE));
+        assertThat(result.<String>read(board -> board.votes().value() + " " + board.notes().getText()))
+                .isEqualTo("1 offline agenda");
+    }
+
+    @Test
+    void aStoreIsClearedWhenItsEditsAreSentAndReceived() throws Exception {
+        ThalwegClient client = online();
+        assertFails(client.clearStore(folder), 409);
+        SharedDocument<Board> board = get(client.open("board", Board.TYPE, folder));
+        get(board.synced());
+        assertFails(client.clearStore(folder), 409);
+        board.onUnsentEdit(edit -> {});
+        get(client.clearStore(folder));
+        assertFails(board.closed(), 0);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void withoutAccessTheEditsAreHandedOver() throws Exception {
+        ThalwegClient client = client(refusing(Failure.permanent(403, "no access")));
+        SharedDocument<Board> board = get(client.open("board", Board.TYPE, folder));
+        assertFails(board.closed(), 403);
+        assertFails(client.clearStore(folder), 409);
+        List<UnsentEdit> unsent = new CopyOnWriteArrayList<>();
+        board.onUnsentEdit(unsent::add);
+        assertThat(unsent).hasSize(3);
+    }
+}
