@@ -190,6 +190,11 @@ final class DemoPage {
             root.locator("[data-control='link']").click();
         }
 
+        /** Reloads the client from its store. Its link must be cut. */
+        void reload() {
+            root.locator("[data-control='reload-client']").click();
+        }
+
         Row row(String key) {
             return new Row(root.locator("[data-key='" + key + "']"));
         }

@@ -86,11 +86,12 @@ class PendingEditsIT {
     }
 
     @Test
-    void bothClientsCanBeDisconnected() {
+    void bothClientsCanBeDisconnectedAndReloaded() {
         demo.pick("counter");
         demo.client("a").toggleLink();
         demo.client("b").toggleLink();
         demo.race();
+        demo.client("b").reload();
         demo.shows(shown -> {
             assertThat(shown.stamp()).isEqualTo("Link cut — A and B, 2 to resubmit");
             assertThat(shown.value("a", "sandbags-placed")).isEqualTo("125");

@@ -23,6 +23,7 @@ final class ClientView {
     private final El travelling = El.of("dd", "");
     private final El digest = El.of("dd", "");
     private final El link;
+    private final El reload;
     private final List<RowView> rows = new ArrayList<>();
     private @Nullable Panel<?> shown;
     private @Nullable TextView editor;
@@ -35,8 +36,11 @@ final class ClientView {
         El title = El.of("h3", "").text("Client " + replica.name());
         El head = El.of("div", "client-head", title, pending);
         link = El.button("", () -> model.toggleLink(replica)).attr("data-control", "link");
+        reload = El.button("Reload", () -> model.reload(replica)).attr("data-control", "reload-client")
+                .attr("aria-label", "Reload client " + replica.name());
         El foot = El.of("div", "client-foot", El.of("dl", "", pair("link", connection), pair("in flight", travelling),
-                pair("digest", digest)), link);
+                pair("digest", digest)),
+                El.of("div", "client-buttons", reload, link));
         element = El.of("section", "client", head, drawing, list, foot).attr("data-client", replica.id())
                 .attr("aria-label", "Client " + replica.name());
     }
@@ -59,6 +63,7 @@ final class ClientView {
         travelling.text(replica.link().travellingUp() + "↑ " + replica.link().travellingDown() + "↓");
         digest.text(replica.digest().isEmpty() ? "–" : replica.digest().substring(0, 8));
         link.text(state.button()).attr("aria-label", state.button() + " of client " + replica.name());
+        reload.flag("hidden", !replica.link().isCut());
         showRows();
         showEditor();
     }

@@ -289,6 +289,14 @@ final class DemoModel {
         }
     }
 
+    /** Reloads a client from its store, which needs no link. */
+    void reload(Replica replica) {
+        if (demoService != null && replica.stored != null) {
+            showMessage(replica.name() + " reloaded from its store, with " + replica.pending() + " pending.");
+            loader.reload(demoService, replica);
+        }
+    }
+
     /** Whether the DDS of the current panel tolerates duplicate operations. */
     boolean toleratesDuplicates() {
         BoundPanel<?> boundPanel = replicas.get(0).boundPanel(panel);

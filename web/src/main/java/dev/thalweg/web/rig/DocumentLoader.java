@@ -4,11 +4,16 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.StoredContainer;
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.link.LinkObserver;
 import dev.thalweg.web.sheet.BoundPanel;
@@ -16,6 +21,7 @@ import dev.thalweg.web.sheet.Panel;
 import dev.thalweg.web.sheet.Panels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Loads the document into each replica. If the document does not exist, the first replica creates it, and the others
@@ -24,6 +30,8 @@ import java.util.List;
 final class DocumentLoader {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
+    /* A store of the demo holds one document of one service. */
+    private static final ServiceEndpoint STORED_AT = new ServiceEndpoint("demo", "demo", "demo", "demo");
 
     private final DemoModel model;
     private final Platform platform;
@@ -90,6 +98,7 @@ final class DocumentLoader {
             public void succeeded(String id) {
                 if (!stopped) {
                     model.opened(id);
+                    open(services(sought), first, newStore(), loaded -> loaded.succeeded(container), Outcome.ignored());
                     available(at);
                 }
             }
@@ -115,10 +124,45 @@ final class DocumentLoader {
         all.forEach(replica -> load(at, replica));
     }
 
-    /** Loads the document into a replica. */
+    /** Closes a client as a page does that is reloaded, and opens the document from the client's store. */
+    void reload(DemoService at, Replica replica) {
+        DeviceStore store = replica.store;
+        StoredContainer stored = replica.stored;
+        if (store != null && stored != null) {
+            replica.dispose();
+            stored.whenClosed(() -> load(at, replica, store));
+        }
+    }
+
+    private DeviceStore newStore() {
+        return new DeviceStore(new MemoryJournal(), "the page", platform.ids(), new ArrayList<>());
+    }
+
+    private void open(ContainerServices services, Replica replica, DeviceStore store,
+            Consumer<Outcome<Container>> online, Outcome<Container> outcome) {
+        StoredContainer.open(store, new DocumentUrl(STORED_AT, model.documentId()), services, schema(Panels.common()),
+                online, Outcome.then(outcome, stored -> {
+                    replica.store = store;
+                    replica.stored = stored;
+                    stored.onUnsentEdit((edit, received) -> {
+                        model.showMessage("An edit of " + replica.name() + " was not sent: " + edit.reason() + ".");
+                        received.succeeded(true);
+                    });
+                    outcome.succeeded(stored.container());
+                }));
+    }
+
+    /** Loads the document from the service into a replica. */
     void load(DemoService at, Replica replica) {
+        load(at, replica, newStore());
+    }
+
+    private void load(DemoService at, Replica replica, DeviceStore store) {
         boolean exists = available;
-        Container.load(services(service(at, replica)), model.documentId(), schema(Panels.common()), new Outcome<>() {
+        ContainerServices services = services(service(at, replica));
+        open(services, replica, store,
+                loaded -> Container.load(services, model.documentId(), schema(Panels.common()), loaded),
+                new Outcome<>() {
             @Override
             public void succeeded(Container container) {
                 if (stopped) {

@@ -3,8 +3,10 @@ package dev.thalweg.web.rig;
 import dev.thalweg.container.AttachState;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.StoredContainer;
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.sheet.BoundPanel;
 import dev.thalweg.web.sheet.Panel;
@@ -27,6 +29,10 @@ final class Replica {
     private final Link link;
     private final Participants participants;
     private @Nullable Container container;
+    /** What stands for the client's disk. */
+    @Nullable DeviceStore store;
+    /** Keeps the container in that store; null until the document exists at a service. */
+    @Nullable StoredContainer stored;
     private List<BoundPanel<?>> boundPanels = List.of();
     private String digest = "";
     private boolean wasConnected;
@@ -85,10 +91,11 @@ final class Replica {
         boundPanels = List.copyOf(made);
     }
 
-    /** Closes the container. Edits that were not sent are lost. */
+    /** Closes the container. Edits that were not sent remain only in its store. */
     void dispose() {
         Container old = container;
         container = null;
+        stored = null;
         wasConnected = false;
         failedConnections = 0;
         boundPanels = List.of();

@@ -64,6 +64,28 @@ class DemoModelTest {
 
     @ParameterizedTest
     @MethodSource("panels")
+    void clientsAreReloadedWhileTheirLinksAreCut(Panel<?> panel) {
+        settle();
+        model.pick(panel);
+        model.replicas().forEach(model::toggleLink);
+        model.race();
+        for (Replica replica : model.replicas()) {
+            var before = replica.container();
+            int pending = replica.pending();
+            var state = replica.boundPanel(panel).snapshot();
+            model.reload(replica);
+            clock.advance(1);
+            assertThat(replica.container()).isNotNull().isNotSameAs(before);
+            assertThat(replica.pending()).isPositive().isEqualTo(pending);
+            assertThat(replica.boundPanel(panel).snapshot()).isEqualTo(state);
+        }
+        model.replicas().forEach(model::toggleLink);
+        settle();
+        assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+    }
+
+    @ParameterizedTest
+    @MethodSource("panels")
     void clientsConvergeAfterARace(Panel<?> panel) {
         settle();
         model.pick(panel);
