@@ -12,6 +12,7 @@ import dev.thalweg.bench.micro.MicroBenchmarks;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
 import dev.thalweg.bench.size.SizeReport;
+import dev.thalweg.bench.stores.StoresBenchmark;
 import dev.thalweg.bench.structures.StructuresBenchmark;
 import dev.thalweg.bench.text.TextBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
-    TypistsBenchmark.class,
+    TypistsBenchmark.class, StoresBenchmark.class,
     ServiceBenchmark.class, MicroBenchmarks.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,
