@@ -28,11 +28,13 @@ final class StoredSummaries {
      * Summarizes the sequenced state of a container.
      *
      * @param base an earlier state, from which unchanged parts are taken
-     * @return false if the program does not support a part that has changed since
+     * @return false if the program does not support a part that has changed since, or a structure cannot be
+     *         summarized now
      */
     static boolean summarize(Container container, StoredCopy copy, SummaryBase base) {
         SequencedMessage last = container.history.last();
-        if (last != null && container.writer.refusal(base) != null) {
+        if (last != null && (container.writer.refusal(base) != null
+                || container.stores.prepareSummary(base.sequenceNumber()) != null)) {
             return false;
         }
         SummaryNode.Tree previous;

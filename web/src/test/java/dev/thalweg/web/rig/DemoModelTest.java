@@ -69,6 +69,7 @@ class DemoModelTest {
         model.pick(panel);
         model.replicas().forEach(model::toggleLink);
         model.race();
+        clock.advance(1_000);
         for (Replica replica : model.replicas()) {
             var before = replica.container();
             int pending = replica.pending();
