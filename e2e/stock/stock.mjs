@@ -19,7 +19,7 @@ import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import { ConnectionState, getPresence } from "fluid-framework";
 import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";
 import { kinds } from "./kinds.mjs";
-import { stringCommands } from "./strings.mjs";
+import { runCommands } from "./runs.mjs";
 
 // Fluid logs failed assertions with console.log, which would end up among the results.
 console.log = console.error;
@@ -109,7 +109,7 @@ const until = (emitter, event, reached) =>
   });
 
 const commands = {
-  ...stringCommands(client),
+  ...runCommands(client),
   async create({ doc, objects, compat }) {
     const { container, services } = await client.createContainer(schema(objects), compat);
     documents.set(doc, new Document(container, services, objects));

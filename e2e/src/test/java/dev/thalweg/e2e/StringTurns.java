@@ -44,7 +44,7 @@ final class StringTurns {
         }
     }
 
-    /** Returns one to three edits for a client with a {@link StringMember#state}. */
+    /** Returns one to three edits for a client with a {@link StringSubject#state}. */
     List<Edit> next(JsonObject state) {
         List<JsonValue> units = ((JsonArray) Objects.requireNonNull(state.get("units"))).values();
         JsonObject shown = (JsonObject) Objects.requireNonNull(state.get("intervals"));

@@ -9,18 +9,8 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryReport;
-import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.string.IntervalCollection;
-import dev.thalweg.dds.string.Segment;
-import dev.thalweg.dds.string.SequenceInterval;
-import dev.thalweg.dds.string.SharedString;
-import dev.thalweg.dds.string.StringEdit;
-import dev.thalweg.dds.string.StringEvent;
-import dev.thalweg.dds.string.WriteOption;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.SocketIoServiceFactory;
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
@@ -28,51 +18,52 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Thalweg's client in a {@link StringRun}. */
-final class JavaStringMember implements StringMember {
-    private static final String TEXT = "text";
-    private static final String LABEL = "ranges";
-
+/** Thalweg's client in a {@link MixedRun}. */
+final class JavaMember<E> implements RunMember<E> {
     /** The messages that it has processed since it was loaded. */
     final List<SequencedMessage> log = new CopyOnWriteArrayList<>();
 
     private final JvmPlatform machine;
+    private final RunSubject<E> subject;
     private final ContainerSchema schema;
     private final ContainerServices services;
     private final ArrayDeque<Runnable> delayed = new ArrayDeque<>();
     private boolean held;
+    /* The number of operations that it has written to its sockets. */
+    private int sent;
     private @Nullable Container container;
+    private @Nullable Consumer<E> editor;
     private @Nullable String failure;
     private @Nullable Runnable waiting;
 
-    JavaStringMember(JvmPlatform machine, String url, List<WriteOption> options, boolean writes) {
+    JavaMember(JvmPlatform machine, String url, RunSubject<E> subject, boolean writes) {
         this.machine = machine;
-        ChannelType<SharedString> type = SharedString.typeWith(options.toArray(WriteOption[]::new));
-        schema = ContainerSchema.builder().object(TEXT, type).build();
+        this.subject = subject;
+        schema = ContainerSchema.builder().object(RunSubject.KEY, subject.type()).build();
         Platform real = machine.platform();
         Platform delaying = new Platform(real.timers(), real.ids(),
-                (address, listener) -> real.sockets().open(address, new Delaying(listener)), real.http());
+                (address, listener) -> new Counting(real.sockets().open(address, new Delaying(listener))), real.http());
         services = new ContainerServices(
                 new SocketIoServiceFactory(delaying, ServiceEndpoint.at(url, ServiceEndpoint.DEVELOPMENT_TENANT),
                         new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, "Ada")),
-                real.timers(), real.ids(), ChannelTypes.of(type))
+                real.timers(), real.ids(), ChannelTypes.of(subject.type()))
                 .withClient(writes ? ContainerServices.WRITER : ContainerServices.READER);
     }
 
     @Override
-    public String create(String text) {
+    public String create() {
         return get(machine.<String>ask(outcome -> {
             keep(Container.create(services, schema));
-            string().insertText(0, text);
+            subject.initialize(container());
             container().attach(outcome);
         }));
     }
@@ -89,62 +80,22 @@ final class JavaStringMember implements StringMember {
     }
 
     @Override
-    public void edit(List<StringTurns.Edit> turn) {
-        get(machine.run(() -> {
-            turn.forEach(edit -> apply(string(), edit));
-            container().flush();
-        }));
-    }
-
-    private static void apply(SharedString string, StringTurns.Edit edit) {
-        int start = edit.start();
-        int end = edit.end();
-        JsonObject props = edit.props();
-        IntervalCollection intervals = string.getIntervalCollection(LABEL);
-        switch (edit.kind()) {
-            case "insert" -> string.insertText(start, edit.text(), props);
-            case "marker" -> string.insertMarker(start, 1, props);
-            case "remove" -> string.removeText(start, end);
-            case "replace" -> string.replaceText(start, end, edit.text());
-            case "group" -> string.groupOperation(List.of(new StringEdit.Remove(start, end),
-                    new StringEdit.Insert(start, new Segment.Text(edit.text(), props))));
-            case "annotate" -> string.annotateRange(start, end, props);
-            case "annotateMarker" -> {
-                int position = string.getMarkerPosition(edit.id());
-                string.annotateRange(position, position + 1, props);
+    public int edit(List<E> turn) {
+        return get(machine.call(() -> {
+            if (editor == null) {
+                editor = subject.editor(container());
             }
-            case "adjust" -> string.annotateAdjustRange(start, end, props);
-            case "obliterate" -> string.obliterateRange(start, end);
-            case "obliterateSided" -> string.obliterateRange(start, edit.startSide(), end, edit.endSide());
-            case "addInterval" -> intervals.add(start, edit.startSide(), end, edit.endSide(),
-                    props.with("intervalId", JsonValue.of(edit.id())));
-            case "moveInterval" -> intervals.change(edit.id(), start, edit.startSide(), end, edit.endSide());
-            case "annotateInterval" -> intervals.change(edit.id(), props);
-            case "removeInterval" -> intervals.removeIntervalById(edit.id());
-            default -> throw new IllegalArgumentException("unknown edit " + edit.kind());
-        }
+            int before = sent;
+            turn.forEach(editor);
+            container().flush();
+            return sent - before;
+        }));
     }
 
     @Override
-    public JsonObject state(int sequenceNumber) {
+    public JsonValue state(int sequenceNumber) {
         until(() -> container().sequenceNumber() >= sequenceNumber);
-        return get(machine.call(() -> {
-            List<JsonValue> units = new ArrayList<>();
-            for (Segment segment : string().getSegments(0, string().getLength())) {
-                switch (segment) {
-                    case Segment.Text(var text, var properties) -> text.chars().forEach(
-                            unit -> units.add(JsonArray.of(JsonValue.of(String.valueOf((char) unit)), properties)));
-                    case Segment.Marker(var type, var properties) ->
-                            units.add(JsonArray.of(JsonValue.of(type), properties));
-                }
-            }
-            JsonObject.Builder intervals = JsonObject.builder();
-            for (SequenceInterval each : string().getIntervalCollection(LABEL).intervals()) {
-                intervals.put(each.id(), JsonArray.of(JsonValue.of(each.start()), StringTurns.toJson(each.startSide()),
-                        JsonValue.of(each.end()), StringTurns.toJson(each.endSide()), each.properties()));
-            }
-            return JsonObject.of("units", new JsonArray(units), "intervals", intervals.build());
-        }));
+        return get(machine.call(() -> subject.state(container())));
     }
 
     @Override
@@ -184,21 +135,26 @@ final class JavaStringMember implements StringMember {
         }));
     }
 
-    /** Makes an edit in a listener, whenever another client has changed the text. */
-    void afterRemoteEdits(Consumer<SharedString> edit) {
-        get(machine.run(() -> string().subscribe(event -> {
-            if (event instanceof StringEvent.SequenceDelta delta && !delta.local()) {
-                edit.accept(string());
-            }
-        })));
+    /** Runs a function on the client's thread. */
+    void use(Consumer<Container> work) {
+        get(machine.run(() -> work.accept(container())));
     }
 
-    /** Waits for a condition, which is checked after each event of the container. */
-    void until(BooleanSupplier reached) {
+    /** Waits until its log has some messages, also if it has quarantined the channel. */
+    void awaitLog(int count, Predicate<SequencedMessage> matches) {
+        await(() -> log.stream().filter(matches).count() >= count, () -> failure != null);
+    }
+
+    private void until(BooleanSupplier reached) {
+        await(reached, () -> failure != null || !container().quarantined().isEmpty());
+    }
+
+    /* The conditions are checked after each event of the container. */
+    private void await(BooleanSupplier reached, BooleanSupplier failed) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         get(machine.run(() -> {
             waiting = () -> {
-                if (failure != null || !container().quarantined().isEmpty()) {
+                if (failed.getAsBoolean()) {
                     done.completeExceptionally(new AssertionError(failure + " " + container().quarantined()));
                 } else if (!done.isDone() && reached.getAsBoolean()) {
                     done.complete(true);
@@ -227,8 +183,29 @@ final class JavaStringMember implements StringMember {
         return Objects.requireNonNull(container, "it has not been loaded");
     }
 
-    private SharedString string() {
-        return container().object(TEXT, SharedString.TYPE);
+    private final class Counting implements TextSocket {
+        private final TextSocket socket;
+
+        Counting(TextSocket socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public void send(String text) {
+            // The contents of operations are strings, so their quotes are escaped.
+            sent += text.split("\"type\":\"op\"", -1).length - 1;
+            socket.send(text);
+        }
+
+        @Override
+        public int buffered() {
+            return socket.buffered();
+        }
+
+        @Override
+        public void close() {
+            socket.close();
+        }
     }
 
     private final class Delaying implements TextSocket.Listener {

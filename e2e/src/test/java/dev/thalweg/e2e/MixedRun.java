@@ -1,15 +1,9 @@
 package dev.thalweg.e2e;
 
-import static dev.thalweg.dds.string.WriteOption.ANNOTATE_ADJUST;
-import static dev.thalweg.dds.string.WriteOption.INTERVAL_STICKINESS;
-import static dev.thalweg.dds.string.WriteOption.OBLITERATE;
-import static dev.thalweg.dds.string.WriteOption.SIDED_OBLITERATE;
-import static dev.thalweg.dds.string.WriteOption.SNAPSHOT_V1;
+import static dev.thalweg.e2e.MixedContract.get;
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.dds.string.WriteOption;
 import dev.thalweg.driver.ServiceEndpoint;
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.protocol.MessageType;
@@ -28,30 +22,41 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One document in which clients of Thalweg and of Fluid edit a SharedString at random.
+ * One document in which clients of Thalweg and of Fluid edit a {@link RunSubject} at random.
  *
  * <p>Edits are concurrent because clients hold back incoming messages or are offline. Each step waits until its
  * operations are sequenced, so the seed determines their order. Thalweg's client, Fluid's and the service each write a
  * summary in between, which a reader of each kind and sometimes a new editor load.
  *
- * <p>The reference is a client of Fluid that reads from the start and does nothing else. All clients of Thalweg and
- * all readers of Fluid must end like it, unless they descend from a summary of Fluid that misled Fluid's own reader.
- * Editors of Fluid that end differently have read the same log as the reference, so that is a defect of Fluid.
+ * <p>The reference is a client of Fluid that reads from the start and does nothing else. All clients must end like it.
+ * If they do not and the edits are {@link RunSubject#repeatable}, Fluid's clients repeat the same steps alone, with
+ * their own summaries. It is a defect of Fluid only if they then disagree or close, too, or if all clients that differ
+ * descend from a summary of Fluid that misled Fluid's own reader.
+ *
+ * <p>With other edits, all clients of Thalweg and all readers of Fluid must end like the reference, unless they descend
+ * from a summary of Fluid that misled Fluid's own reader. Editors of Fluid that end differently have read the same log
+ * as the reference, so that is a defect of Fluid.
  *
  * <p>Fluid forgets an obliterate when it discards removed text at one of its ends, so its result can depend on when the
  * minimum sequence number advances. In runs with obliterates, the reference and Fluid's readers of Thalweg's summaries
  * each have a twin for which it never does. Either the reader or its twin must end like Thalweg's.
  */
-final class StringRun {
+final class MixedRun<E> {
+    /** Makes the subject of a run, which takes its edits from {@code random}. */
+    interface Subjects<E> {
+        RunSubject<E> create(int seed, RandomGenerator random);
+    }
+
     /** What all runs share. The service writes a summary for each operation that {@code summaries} is told of. */
     record Setting(String url, DocumentStore store, ServiceSummaries summaries, JvmPlatform machine,
             StockClient stock) {}
 
     enum Verdict {
-        EQUAL, FLUID_DISAGREES, FLUID_FORGETS_OBLITERATE, DIVERGED
+        EQUAL, FLUID_FAILS_ALONE, FLUID_DISAGREES, FLUID_FORGETS_OBLITERATE, DIVERGED
     }
 
     /** The end of a run. The report has its steps, its messages and the state of each client. */
@@ -61,38 +66,45 @@ final class StringRun {
         THALWEG, FLUID, SERVICE
     }
 
-    private static final int STEPS_BETWEEN_SUMMARIES = 20;
-    private static final List<List<WriteOption>> OPTIONS = List.of(List.of(), List.of(), List.of(),
-            List.of(SNAPSHOT_V1, ANNOTATE_ADJUST), List.of(INTERVAL_STICKINESS, ANNOTATE_ADJUST), List.of(OBLITERATE),
-            List.of(OBLITERATE, SNAPSHOT_V1), List.of(OBLITERATE, SIDED_OBLITERATE, ANNOTATE_ADJUST));
-
     private final Setting setting;
     private final int seed;
     private final SplittableRandom random;
-    private final List<WriteOption> options;
-    private final StringTurns turns;
+    private final Subjects<E> subjects;
+    private final RunSubject<E> subject;
+    /* Whether Fluid's clients repeat a run alone. Thalweg's only client then is the observer, for its log. */
+    private final boolean alone;
+    private final int stepLimit;
     private final List<Client> clients = new ArrayList<>();
     private final List<Client> editors = new ArrayList<>();
     private final Map<String, Client> byClientId = new HashMap<>();
     private final StringBuilder report = new StringBuilder();
     private final Client reference;
     private final Client ownReader;
-    private final JavaStringMember observer;
+    private final JavaMember<E> observer;
     /* Fluid's reader of the summary that Fluid has written. */
     private @Nullable Client summaryReader;
     private String id = "";
     private int summarized;
+    /* The sequence number at which the reference and the observer were last compared. */
+    private int compared;
+    private boolean readersDiffered;
+    private int steps;
     private int edits;
     private int reconnects;
     private int summaries;
     /* The client of the current step, which is to blame if the step fails. */
     private @Nullable Client acting;
 
+    /* Ends the steps where the readers first differ, because later edits could hide that. */
+    private static final class Stop extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     private final class Client {
         final String name;
         final Kind kind;
         final boolean writes;
-        final StringMember member;
+        final RunMember<E> member;
         /* The reader of Fluid's summary, if this client was loaded after that was written. */
         @Nullable
         Client descent;
@@ -110,8 +122,9 @@ final class StringRun {
             this.kind = kind;
             this.writes = writes;
             name = kind + (writes ? " editor " : " reader ") + clients.size();
-            member = kind == Kind.FLUID ? new StockStringMember(setting.stock(), seed + " " + name, options, writes)
-                    : new JavaStringMember(setting.machine(), setting.url(), options, writes);
+            member = kind == Kind.FLUID
+                    ? new StockMember<>(setting.stock(), seed + (alone ? " alone " : " ") + name, subject, writes)
+                    : new JavaMember<>(setting.machine(), setting.url(), subject, writes);
             clients.add(this);
         }
 
@@ -129,22 +142,30 @@ final class StringRun {
         }
     }
 
-    StringRun(Setting setting, int seed) {
+    MixedRun(Setting setting, Subjects<E> subjects, int seed) {
+        this(setting, subjects, seed, false, Integer.MAX_VALUE);
+    }
+
+    private MixedRun(Setting setting, Subjects<E> subjects, int seed, boolean alone, int stepLimit) {
         this.setting = setting;
+        this.subjects = subjects;
         this.seed = seed;
+        this.alone = alone;
+        this.stepLimit = stepLimit;
         random = new SplittableRandom(seed);
-        options = OPTIONS.get(Math.floorMod(seed, OPTIONS.size()));
-        turns = new StringTurns(random, options);
+        subject = subjects.create(seed, random);
         reference = new Client(Kind.FLUID, false);
         ownReader = new Client(Kind.THALWEG, false);
-        observer = (JavaStringMember) ownReader.member;
+        observer = (JavaMember<E>) ownReader.member;
     }
 
     Result play() {
-        report.append("seed ").append(seed).append(", options ").append(options).append('\n');
+        report.append("seed ").append(seed).append(", ").append(subject.settings()).append('\n');
         String interruption = null;
         try {
             steps();
+        } catch (Stop e) {
+            report.append("stopped after ").append(steps).append(" steps\n");
         } catch (RuntimeException | AssertionError e) {
             interruption = firstLine(e);
             if (acting != null) {
@@ -154,34 +175,37 @@ final class StringRun {
         }
         try {
             finish();
-            return judge(interruption);
+            return subject.repeatable() ? judgeByRepetition(interruption) : judge(interruption);
         } finally {
             clients.forEach(client -> client.member.dispose());
         }
     }
 
     private void steps() {
-        Client creator = new Client(anyKind(), true);
+        Kind first = anyKind();
+        Client creator = new Client(actual(first), true);
         note(creator, "creates the document");
-        id = creator.member.create("abcdefghijkl");
+        id = creator.member.create();
         load(reference);
         load(ownReader);
         loadTwin(reference);
         editors.add(creator);
         resume(creator);
-        join(creator.kind == Kind.FLUID ? Kind.THALWEG : Kind.FLUID);
+        join(first == Kind.FLUID ? Kind.THALWEG : Kind.FLUID);
         join(anyKind());
         List<Kind> writers = new ArrayList<>(List.of(Kind.values()));
         Collections.shuffle(writers, new Random(random.nextLong()));
         for (Kind writer : writers) {
             editAtRandom();
-            summarize(writer);
+            nextStep();
+            summarize(actual(writer));
         }
         editAtRandom();
     }
 
     private void editAtRandom() {
-        for (int i = 0; i < STEPS_BETWEEN_SUMMARIES; i++) {
+        for (int i = 0; i < subject.stepsBetweenSummaries(); i++) {
+            nextStep();
             Client editor = editors.get(random.nextInt(editors.size()));
             int what = random.nextInt(100);
             if (what < 62) {
@@ -198,31 +222,51 @@ final class StringRun {
                 note(editor, "disconnects");
                 editor.member.disconnect();
                 editor.offline = true;
-                awaitMessage(0, MessageType.LEAVE, editor);
+                awaitMessages(1, 0, MessageType.LEAVE, editor);
             }
         }
     }
 
-    private void edit(Client editor) {
-        List<StringTurns.Edit> turn = turns.next(catchUp(editor));
-        note(editor, StringTurns.toJson(turn).toJson());
-        int before = head();
-        editor.member.edit(turn);
-        edits += turn.size();
-        if (!editor.offline) {
-            awaitMessage(before, MessageType.OP, editor);
+    private void nextStep() {
+        if (steps == stepLimit) {
+            throw new Stop();
         }
+        int head = head();
+        if (subject.repeatable() && !alone && head > compared) {
+            compared = head;
+            acting = reference;
+            JsonValue expected = reference.member.state(head);
+            acting = ownReader;
+            if (!observer.state(head).equals(expected)) {
+                readersDiffered = true;
+                throw new Stop();
+            }
+        }
+        steps++;
     }
 
-    private JsonObject catchUp(Client client) {
+    /* Returns whether the edits have sent something. */
+    private boolean edit(Client editor) {
+        List<E> turn = subject.next(catchUp(editor));
+        note(editor, subject.toJson(turn).toJson());
+        int before = head();
+        int messages = editor.member.edit(turn);
+        edits += turn.size();
+        if (!editor.offline) {
+            awaitMessages(messages, before, MessageType.OP, editor);
+        }
+        return messages > 0;
+    }
+
+    private JsonValue catchUp(Client client) {
         acting = client;
         return client.member.state(client.held || client.offline ? 0 : head());
     }
 
-    private void awaitMessage(int after, MessageType type, Client sender) {
+    private void awaitMessages(int count, int after, MessageType type, Client sender) {
         acting = null;
-        observer.until(() -> observer.log.stream().anyMatch(message -> message.sequenceNumber() > after
-                && message.type() == type && message.toString().contains(sender.clientId)));
+        observer.awaitLog(count, message -> message.sequenceNumber() > after && message.type() == type
+                && message.toString().contains(sender.clientId));
     }
 
     private void resume(Client editor) {
@@ -235,7 +279,7 @@ final class StringRun {
     }
 
     private void join(Kind kind) {
-        Client editor = new Client(kind, true);
+        Client editor = new Client(actual(kind), true);
         load(editor);
         editors.add(editor);
         resume(editor);
@@ -248,11 +292,11 @@ final class StringRun {
     }
 
     private void loadTwin(Client reader) {
-        if (options.contains(OBLITERATE)) {
+        if (subject.obliterates()) {
             Client twin = new Client(Kind.FLUID, false);
             load(twin);
             catchUp(twin);
-            ((StockStringMember) twin.member).keepRemoved();
+            ((StockMember<E>) twin.member).keepRemoved();
             reader.twin = twin;
         }
     }
@@ -263,7 +307,10 @@ final class StringRun {
         if (editor.offline) {
             resume(editor);
         }
-        edit(editor);
+        boolean edited = false;
+        while (!edited) {
+            edited = edit(editor);
+        }
         int before = head();
         report.append(before).append(' ').append(writer).append(" writes a summary\n");
         if (writer == Kind.SERVICE) {
@@ -285,7 +332,9 @@ final class StringRun {
         if (writer != Kind.FLUID) {
             loadTwin(reader);
         }
-        load(new Client(Kind.THALWEG, false));
+        if (!alone) {
+            load(new Client(Kind.THALWEG, false));
+        }
         if (random.nextBoolean()) {
             join(anyKind());
         }
@@ -316,7 +365,7 @@ final class StringRun {
         }
     }
 
-    private static void attempt(Client client, Runnable work) {
+    private void attempt(Client client, Runnable work) {
         try {
             if (client.failure == null) {
                 work.run();
@@ -327,7 +376,29 @@ final class StringRun {
     }
 
     private static String firstLine(Throwable failure) {
-        return failure.toString().lines().findFirst().orElse("");
+        return failure.toString().lines().findFirst().orElse("").replaceFirst("^.*\\}: java.lang.AssertionError: ", "");
+    }
+
+    private Result judgeByRepetition(@Nullable String interruption) {
+        List<Client> different = clients.stream().filter(client -> !alone || client != ownReader)
+                .filter(client -> client.failure != null || !client.agrees()).toList();
+        String symptom = different.stream().map(client -> client.failure).filter(Objects::nonNull).findFirst()
+                .orElse(different.stream().map(client -> client.name).toList() + " differ after " + steps + " steps");
+        if (alone) {
+            return result(different.isEmpty() ? Verdict.EQUAL : Verdict.FLUID_DISAGREES, symptom);
+        }
+        if (different.isEmpty() && !readersDiffered) {
+            return interruption == null ? result(Verdict.EQUAL, "") : result(Verdict.DIVERGED, interruption);
+        }
+        if (!readersDiffered && different.stream().allMatch(Client::misled)) {
+            return result(Verdict.FLUID_DISAGREES, symptom + " after loading a summary of Fluid");
+        }
+        Result repeated = new MixedRun<>(setting, subjects, seed, true, steps).play();
+        report.append("\nFluid's clients alone:\n").append(repeated.report());
+        boolean ownAgree = clients.stream().allMatch(client -> client.kind == Kind.FLUID || client.misled()
+                || Objects.equals(client.end, ownReader.end));
+        return repeated.verdict() == Verdict.EQUAL || !ownAgree ? result(Verdict.DIVERGED, symptom)
+                : result(Verdict.FLUID_FAILS_ALONE, symptom + "; alone: " + repeated.reason());
     }
 
     private Result judge(@Nullable String interruption) {
@@ -357,12 +428,16 @@ final class StringRun {
     }
 
     private Result result(Verdict verdict, String reason) {
-        return new Result(seed, verdict, options + " " + reason, edits, reconnects, summaries, report.toString());
+        return new Result(seed, verdict, reason, edits, reconnects, summaries, report.toString());
     }
 
     private void note(Client client, String step) {
         acting = client;
         report.append(id.isEmpty() ? 0 : head()).append(' ').append(client.name).append(' ').append(step).append('\n');
+    }
+
+    private Kind actual(Kind kind) {
+        return alone ? Kind.FLUID : kind;
     }
 
     private Kind anyKind() {

@@ -1,0 +1,98 @@
+package dev.thalweg.e2e;
+
+import static dev.thalweg.e2e.MixedContract.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.e2e.MixedRun.Result;
+import dev.thalweg.e2e.MixedRun.Verdict;
+import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.server.ServerOptions;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.service.retention.ServiceSummaries;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Plays many {@link MixedRun}s through one service. {@code -Dthalweg.NAME=N} sets the number of documents, and
+ * {@code -Dthalweg.NAME.seeds=A,B} selects some. Each run that does not end equal leaves a report in
+ * {@code e2e/target/NAME}.
+ */
+final class MixedRuns {
+    private static final int AT_A_TIME = 6;
+
+    private MixedRuns() {}
+
+    /**
+     * Fails unless all runs end equal, apart from those with a defect of Fluid, which must be at most half.
+     *
+     * @param usual the seeds if no property selects others
+     */
+    static <E> void assertAllEndEqual(String name, IntStream usual, MixedRun.Subjects<E> subjects) throws Exception {
+        Path reports = Files.createDirectories(TestBrowser.output().resolve(name));
+        MemoryStore store = new MemoryStore();
+        List<Result> results = new ArrayList<>();
+        try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store);
+                ServiceSummaries summaries = new ServiceSummaries(new ServiceSummaries.Times(60_000, 1, 60_000));
+                StockClient stock = StockClient.start(server.port(), name);
+                JvmPlatform machine = new JvmPlatform();
+                ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
+            summaries.start(server, store);
+            var setting = new MixedRun.Setting("http://127.0.0.1:" + server.port(), store, summaries, machine, stock);
+            for (Future<Result> run : seeds(name, usual)
+                    .mapToObj(seed -> threads.submit(() -> new MixedRun<>(setting, subjects, seed).play())).toList()) {
+                Result result = run.get();
+                results.add(result);
+                Files.writeString(reports.resolve("outcomes.txt"), outcomes(results));
+                if (result.verdict() != Verdict.EQUAL) {
+                    Files.write(reports.resolve("seed-" + result.seed() + ".txt"),
+                            result.report().getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        }
+        assertThat(ending(results, Verdict.DIVERGED)).as("see %s", reports).isEmpty();
+        assertThat(ending(results, Verdict.EQUAL)).as("runs in which all clients agree")
+                .hasSizeGreaterThanOrEqualTo(results.size() / 2);
+    }
+
+    private static IntStream seeds(String name, IntStream usual) {
+        String selected = System.getProperty("thalweg." + name + ".seeds");
+        if (selected != null) {
+            return Arrays.stream(selected.split(",")).mapToInt(Integer::parseInt);
+        }
+        Integer documents = Integer.getInteger("thalweg." + name);
+        return documents == null ? usual : IntStream.rangeClosed(1, documents);
+    }
+
+    private static String outcomes(List<Result> results) {
+        StringBuilder text = new StringBuilder(results.size() + " documents, " + sum(results, Result::edits)
+                + " edits, " + sum(results, Result::reconnects) + " reconnects, " + sum(results, Result::summaries)
+                + " summaries\n");
+        for (Verdict verdict : Verdict.values()) {
+            List<String> runs = ending(results, verdict);
+            text.append(verdict).append(": ").append(runs.size()).append('\n');
+            if (verdict != Verdict.EQUAL) {
+                runs.forEach(run -> text.append("  ").append(run).append('\n'));
+            }
+        }
+        return text.toString();
+    }
+
+    private static int sum(List<Result> results, ToIntFunction<Result> count) {
+        return results.stream().mapToInt(count).sum();
+    }
+
+    private static List<String> ending(List<Result> results, Verdict verdict) {
+        return results.stream().filter(result -> result.verdict() == verdict)
+                .map(result -> "seed " + result.seed() + ": " + result.reason()).toList();
+    }
+}
