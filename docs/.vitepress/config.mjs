@@ -25,6 +25,7 @@ const sidebar = [
     page("SharedDirectory", "data/directory"),
     page("SharedCell", "data/cell"),
     page("SharedString", "data/string"),
+    page("SharedTree", "data/tree"),
     page("SharedTree in JavaScript", "data/tree-javascript"),
     page("SharedMatrix", "data/matrix"),
     page("SharedCounter", "data/counter"),

@@ -43,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("interop")
 class DocumentedProgramsIT {
     private static final Path MODULE = Path.of(System.getProperty("thalweg.root"), "web", "target", "module");
-    /** Programs that do not end by themselves. The other tests run them. */
-    private static final Set<String> INTERACTIVE = Set.of("java.md", "javascript.md", "tokens.md",
+    /** Programs that need input or do not end by themselves. Other tests run them. */
+    private static final Set<String> INTERACTIVE = Set.of("fluid.md", "java.md", "javascript.md", "tokens.md",
             "webhooks.md");
     private static final String NEXT = "next program: ";
 
