@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fluid's summary of a tree: the schema, the forest with the detached trees, their names, and the commits since the
@@ -35,6 +36,8 @@ final class TreeSummary {
     private final Timeline timeline;
     private final Forest forest;
     private final Revisions revisions;
+    /* For each commit that was written to the trunk, an upper bound of the number of nodes that it changes. */
+    private final Map<Commit, Integer> trunkNodes = new HashMap<>();
     private int version = 3;
 
     TreeSummary(Timeline timeline) {
@@ -163,7 +166,8 @@ final class TreeSummary {
         boolean overtaken = commit.overtakenAt <= seen;
         Log log = new Log();
         for (Change change : effect) {
-            changes.add(ChangeWriter.write(change, overtaken, timeline, commit.revision, ChangeWriter.Purpose.SUMMARY));
+            changes.add(separate(commit, seen,
+                    ChangeWriter.write(change, overtaken, timeline, commit.revision, ChangeWriter.Purpose.SUMMARY)));
             if (effect.size() > 1) {
                 forest.apply(change, overtaken, log);
             }
@@ -175,6 +179,37 @@ final class TreeSummary {
         return JsonObject.builder().put("change", new JsonArray(changes))
                 .put("revision", revisions.write(commit.revision, null)).put("sessionId", commit.revision.session.json)
                 .putIfPresent(METADATA, commit.metadata);
+    }
+
+    /*
+     * Fluid numbers the changed nodes of a commit from its maxId upwards when it reads them, and takes equal numbers for
+     * the same node. A commit can have other paths in a branch than in the trunk, so the two must not share numbers.
+     */
+    private JsonObject separate(Commit commit, int seen, JsonObject change) {
+        if (!(change.get("data") instanceof JsonObject data)) {
+            return change;
+        }
+        if (seen == Commit.TRUNK) {
+            trunkNodes.put(commit, Math.max(trunkNodes.getOrDefault(commit, 0), objects(data.get("changes"))));
+            return change;
+        }
+        int maxId = commit.revision.maxId + trunkNodes.getOrDefault(commit, 0);
+        return JsonObject.of("data", data.with("maxId", JsonValue.of(maxId)));
+    }
+
+    private static int objects(@Nullable JsonValue json) {
+        int count = 0;
+        if (json instanceof JsonObject object) {
+            count++;
+            for (int i = 0; i < object.size(); i++) {
+                count += objects(object.value(i));
+            }
+        } else if (json instanceof JsonArray array) {
+            for (JsonValue value : array.values()) {
+                count += objects(value);
+            }
+        }
+        return count;
     }
 
     /** Loads the schema and the trees of a summary into an empty timeline. */
