@@ -24,7 +24,9 @@ const thalwegService = (port: string, folder: string) => [
   "--host", "127.0.0.1", "--port", port, "--metrics", "off", "--data", folder,
 ];
 
-const sample = (name: string) => (port: string, folder: string) => [repository(`samples/${name}/run`), port, folder];
+/** Runs a sample with the modules that the clients use, instead of building them again. */
+const sample = (name: string) => (port: string, folder: string) =>
+  ["env", "THALWEG_BUILT=1", repository(`samples/${name}/run`), port, folder];
 
 export const COLUMNS: Record<string, Column> = {
   hocuspocus: {
