@@ -15,7 +15,7 @@ import picocli.CommandLine.Unmatched;
 
 /** {@code ./dev bench typists}: runs the load program, which uses the JavaScript clients of all products. */
 @Command(name = "typists", mixinStandardHelpOptions = true, description = {
-    "The same typists on Hocuspocus and on Thalweg, each with its own JavaScript client. Needs Linux; takes about five minutes.",
+    "The same typists on Hocuspocus and on Thalweg, each with its own JavaScript client. Needs Linux; takes four to five minutes.",
     "",
     "  --columns A,B       names in columns.ts, such as hocuspocus,text,map,cloudflare,deno",
     "  --documents N       documents of the usual load, with three typists each",
