@@ -19,6 +19,11 @@ mount(document.querySelector("[data-mount]"), {
   console.error(error);
 });
 
+// Trees and matrices are in a larger program, which is loaded when their section is opened.
+document.querySelector("#large").addEventListener("toggle", ({ target }) => {
+  target.append(target.querySelector("template").content);
+}, { once: true });
+
 // If the id of the document in the address changes, the page is reloaded. A link to a section of the page must not remove
 // the id.
 addEventListener("hashchange", ({ oldURL, newURL }) => {

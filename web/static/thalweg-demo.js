@@ -1,19 +1,23 @@
 // Loads the demo program, preferably as WebAssembly, and defines the custom element <thalweg-demo>.
 
 const base = new URL("./", import.meta.url);
-let program;
+const programs = new Map();
 
-/** Loads the demo program once for the page. prefer is "wasm-gc", "js", or empty to choose automatically. */
-export function load(prefer = "") {
-  if (!program) {
+/**
+ * Loads a demo program once for the page: the larger one only if the structures need it. prefer is "wasm-gc", "js", or empty to
+ * choose automatically.
+ */
+export function load(prefer = "", structures = []) {
+  const name = structures.includes("tree") || structures.includes("matrix") ? "full" : "thalweg";
+  if (!programs.has(name)) {
     performance.mark("thalweg-asked");
-    program = start(prefer, "thalweg").catch((cause) => {
+    programs.set(name, start(prefer, name).catch((cause) => {
       // The next demo retries: the network may be available again.
-      program = undefined;
+      programs.delete(name);
       throw missing(cause);
-    });
+    }));
   }
-  return program;
+  return programs.get(name);
 }
 
 /**
@@ -75,7 +79,7 @@ function hasWasmGc() {
 /** Starts a demo in an element and returns a function that stops it. docs/demo.md describes the performance marks. */
 export async function mount(place, options = {}, tell = () => {}) {
   const checked = { ...options, server: serverAddress(options.server) };
-  return show(await load(options.target), place, checked, tell);
+  return show(await load(options.target, options.structures), place, checked, tell);
 }
 
 function show({ exports, target, file, began }, place, options, tell) {
@@ -262,7 +266,7 @@ class ThalwegDemo extends HTMLElement {
     this.#wait();
     try {
       options.server = serverAddress(options.server);
-      const [program, sheet] = await Promise.all([load(options.target), loadStyles()]);
+      const [program, sheet] = await Promise.all([load(options.target, options.structures), loadStyles()]);
       if (run !== this.#shown) {
         return;
       }

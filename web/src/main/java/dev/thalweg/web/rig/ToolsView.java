@@ -1,6 +1,7 @@
 package dev.thalweg.web.rig;
 
 import dev.thalweg.web.dom.El;
+import dev.thalweg.web.sheet.Panels;
 
 /**
  * Less frequent operations such as deliveries, summaries and additional clients, and the message about the latest one.
@@ -44,7 +45,8 @@ final class ToolsView {
         DemoService demoService = model.demoService();
         boolean served = demoService != null && !demoService.address().isEmpty();
         jvm.flag("hidden", !served).enabled(ready);
-        addStock.flag("hidden", demoService == null || !demoService.supportsFluidClient())
+        // The page of Fluid's client has no classes for trees and matrices.
+        addStock.flag("hidden", demoService == null || !demoService.supportsFluidClient() || Panels.hasLarge())
                 .enabled(ready && !stock.asked());
         message.text(model.message());
     }

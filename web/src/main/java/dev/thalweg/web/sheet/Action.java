@@ -33,7 +33,13 @@ public enum Action {
     /** Adds a removed key of an OR-map again. */
     REOPEN("reopen"),
     /** Claims or releases a key. */
-    CLAIM("claim");
+    CLAIM("claim"),
+    /** Moves a card to the previous column. */
+    LEFT("left"),
+    /** Moves a card to the next column. */
+    RIGHT("right"),
+    /** Moves a card to the top of its column. */
+    TOP("top");
 
     private final String hook;
 

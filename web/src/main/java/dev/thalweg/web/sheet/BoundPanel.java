@@ -9,7 +9,9 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +23,29 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
     private final Panel<C> panel;
     private final C object;
     private final Participants participants;
+    private final Container container;
+    private final Set<String> edited = new HashSet<>();
 
-    private BoundPanel(Panel<C> panel, C object, Participants participants) {
+    private BoundPanel(Panel<C> panel, Container container, C object, Participants names) {
         this.panel = panel;
+        this.container = container;
         this.object = object;
-        this.participants = participants;
+        participants = new Participants() {
+            @Override
+            public String self() {
+                return names.self();
+            }
+
+            @Override
+            public String name(String clientId) {
+                return names.name(clientId);
+            }
+
+            @Override
+            public boolean edited(String key) {
+                return edited.contains(key) && container.pendingCount(object) > 0;
+            }
+        };
     }
 
     /**
@@ -42,7 +62,7 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
         } catch (IllegalArgumentException e) {
             return null;
         }
-        return new BoundPanel<>(panel, object, participants);
+        return new BoundPanel<>(panel, container, object, participants);
     }
 
     /** Returns the panel. */
@@ -72,7 +92,8 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
 
     /** Performs the operation of a button. */
     public void act(String key, Action action) {
-        panel.act(object, key, action, participants.self());
+        edit(() -> panel.act(object, key, action, participants.self()));
+        edited.add(key);
     }
 
     /** Chooses the subject of a race, or returns null if there is none. */
@@ -82,7 +103,7 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
 
     /** Performs this client's part of a race. */
     public void race(Race race, Side side) {
-        panel.race(object, race, side, participants.self());
+        edit(() -> panel.race(object, race, side, participants.self()));
     }
 
     /** Releases what only this client can release. */
@@ -92,7 +113,22 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
 
     /** Resets the content. */
     public void reset() {
-        panel.reset(object, participants.self());
+        edit(() -> panel.reset(object, participants.self()));
+    }
+
+    /** Makes an edit, and remembers the rows whose values it changes. */
+    private void edit(Runnable edit) {
+        if (container.pendingCount(object) == 0) {
+            edited.clear();
+        }
+        List<Row> before = rows();
+        edit.run();
+        List<Row> after = rows();
+        for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
+            if (!before.get(i).value().equals(after.get(i).value())) {
+                edited.add(after.get(i).key());
+            }
+        }
     }
 
     /** Whether the DDS tolerates duplicate operations, so that {@link #redeliver} is allowed. */
