@@ -6,6 +6,7 @@
 
 import { SharedCell } from "@fluidframework/cell/internal";
 import { DirectoryFactory, MapFactory } from "@fluidframework/map/internal";
+import { SharedMatrix } from "@fluidframework/matrix/internal";
 import { SharedCounter } from "@fluidframework/counter/internal";
 import { ConsensusQueueFactory, ConsensusResult } from "@fluidframework/ordered-collection/internal";
 import { ConsensusRegisterCollectionFactory, ReadPolicy } from "@fluidframework/register-collection/internal";
@@ -50,6 +51,7 @@ class Rng {
 const KEYS = ["a", "b", "c", "d", "é€", "🌊"];
 const NAMES = ["x", "y", "é🌊"];
 const TASKS = ["t1", "t2"];
+const EMPTY_CELL = { $undef: 1 };
 const INDEX_KEYS = ["a", "10", "9", "09", "z"];
 
 const structures = {
@@ -232,6 +234,36 @@ const structures = {
     perform: (channel, call) => void channel.increment(call.n),
     state: (channel) => channel.value,
     listen: (channel, tell) => channel.on("incremented", (amount, value) => tell(["incremented", amount, value])),
+  },
+  matrix: {
+    factory: SharedMatrix.getFactory(),
+    rollback: 0,
+    profiles: ["plain", "corner"],
+    generate(rng, profile, { rowCount, colCount }) {
+      const m = rowCount === 0 ? "insRows" : colCount === 0 ? "insCols"
+        : rng.weighted({ insRows: 12, insCols: 10, rmRows: 8, rmCols: 6, set: 64 });
+      const length = m.endsWith("Rows") ? rowCount : colCount;
+      if (m.startsWith("ins")) return { m, s: rng.below(length + 1), n: rng.between(1, 3) };
+      if (m.startsWith("rm")) {
+        const s = rng.below(length);
+        return { m, s, n: Math.min(length - s, rng.between(1, 2)) };
+      }
+      const at = (count) => rng.below(profile === "corner" ? Math.min(2, count) : count);
+      // Summaries do not distinguish null from an empty cell.
+      return { m, r: at(rowCount), c: at(colCount), v: value(rng) ?? EMPTY_CELL };
+    },
+    perform(channel, { m, s, n, r, c, v }) {
+      if (m === "set") channel.setCell(r, c, v === EMPTY_CELL ? undefined : v);
+      else channel[m.replace("ins", "insert").replace("rm", "remove")](s, n);
+    },
+    state: (channel) => ({
+      rows: channel.rowCount,
+      cols: channel.colCount,
+      cells: Array.from({ length: channel.rowCount },
+        (_, r) => Array.from({ length: channel.colCount }, (__, c) => channel.getCell(r, c) ?? EMPTY_CELL)),
+    }),
+    listen: (channel, tell) => channel.openMatrix(Object.fromEntries(["rowsChanged", "colsChanged", "cellsChanged"]
+      .map((name) => [name, (...values) => tell([name, ...values.filter(Number.isInteger)])]))),
   },
   sharedString: string({}, {}),
   sharedStringNewSnapshot: string({ newMergeTreeSnapshotFormat: true, mergeTreeSnapshotChunkSize: 20 }, {}),

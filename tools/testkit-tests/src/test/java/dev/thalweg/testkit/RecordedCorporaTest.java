@@ -17,7 +17,7 @@ class RecordedCorporaTest {
     @ParameterizedTest
     @ValueSource(strings = {"map", "directory", "cell", "counter", "registerCollection", "orderedCollection",
         "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
-        "sharedStringObliterate"})
+        "sharedStringObliterate", "matrix"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = Repository.root()
                 .resolve("tools/testkit-tests/src/test/resources/corpora/" + structure + ".jsonl.gz");
