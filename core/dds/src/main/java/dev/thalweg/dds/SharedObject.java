@@ -301,6 +301,11 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return !listeners.isEmpty();
     }
 
+    /** Returns whether the channel has an {@linkplain #observe observer} of its operations. */
+    protected final boolean hasObserver() {
+        return observer != null;
+    }
+
     /** Returns whether other clients can see the channel. */
     protected final boolean attached() {
         ChannelHost host = this.host;

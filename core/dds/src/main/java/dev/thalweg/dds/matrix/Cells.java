@@ -62,7 +62,7 @@ final class Cells {
     /** Visits the cells of a line that is not forgotten, in no particular order. */
     void forEach(Line line, Visitor visitor) {
         if (line.cells != null) {
-            line.cells.forEach(0, columns.size(), (number, content) -> visitor.visit(columns.get(number), content));
+            line.cells.forEach((number, content) -> visitor.visit(columns.get(number), content));
             return;
         }
         int missing = line.filled;
@@ -88,8 +88,8 @@ final class Cells {
     /** Sets the content of a cell whose lines are not forgotten. */
     static void put(Line row, Line column, @Nullable Object content) {
         if (row.cells != null) {
-            column.filled += (content == null ? 0 : 1) - (row.cells.get(column.number) == null ? 0 : 1);
-            row.cells.set(column.number, content);
+            boolean replaced = row.cells.set(column.number, content);
+            column.filled += (content == null ? 0 : 1) - (replaced ? 1 : 0);
         }
     }
 

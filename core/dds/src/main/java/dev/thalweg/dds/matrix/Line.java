@@ -7,7 +7,7 @@ final class Line {
     final Lines lines;
     final int index;
     /** The values of a row by the number of their column, see {@link Cells}. */
-    final @Nullable SparseArray cells;
+    final @Nullable RowCells cells;
     /** The number of a column, or the place of a row among all; -1 once it is forgotten. */
     int number;
     /** The number of a column's cells. */
@@ -19,7 +19,7 @@ final class Line {
     Line(Lines lines, int index) {
         this.lines = lines;
         this.index = index;
-        cells = lines.axis.rows ? new SparseArray() : null;
+        cells = lines.axis.rows ? new RowCells() : null;
     }
 
     boolean forgotten() {

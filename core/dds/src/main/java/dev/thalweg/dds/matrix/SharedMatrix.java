@@ -3,9 +3,11 @@ package dev.thalweg.dds.matrix;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +75,16 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
     public void setCell(int row, int col, @Nullable JsonValue value) {
         requireCell(row, col);
         requireValue(value);
-        send(writing(row, col, value));
+        write(row, col, value);
+    }
+
+    private void write(int row, int col, @Nullable JsonValue value) {
+        // An import into a new matrix needs neither operations nor events.
+        if (attached() || hasListeners() || hasObserver()) {
+            send(writing(row, col, value));
+        } else {
+            Cells.put(kernel.rows.open(row), kernel.columns.open(col), value);
+        }
     }
 
     /**
@@ -97,7 +108,7 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         withoutListeners(() -> {
             int index = 0;
             for (JsonValue value : values) {
-                send(writing(rowStart + index / width, colStart + index % width, value));
+                write(rowStart + index / width, colStart + index % width, value);
                 index++;
             }
         });
@@ -239,7 +250,7 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         if (value == JsonNull.NULL) {
             throw new IllegalArgumentException("a cell cannot have the value null, which summaries read as empty");
         }
-        if (value != null) {
+        if (value instanceof JsonArray || value instanceof JsonObject) {
             JsonDepth.require(value, MAX_DEPTH);
         }
     }
