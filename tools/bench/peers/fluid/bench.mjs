@@ -9,13 +9,18 @@
 
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { createIdCompressor, createSessionId, deserializeIdCompressor } from "@fluidframework/id-compressor/internal";
 import { DirectoryFactory, MapFactory } from "@fluidframework/map/internal";
+import { SharedMatrix } from "@fluidframework/matrix/internal";
 import { ConsensusQueueFactory, ConsensusResult } from "@fluidframework/ordered-collection/internal";
 import { ConsensusRegisterCollectionFactory } from "@fluidframework/register-collection/internal";
 import { SharedString } from "@fluidframework/sequence/internal";
 import {
   MockContainerRuntimeFactory, MockFluidDataStoreRuntime, MockStorage,
 } from "@fluidframework/test-runtime-utils/internal";
+import {
+  configuredSharedTree, ForestTypeOptimized, SchemaFactory, TreeAlpha, TreeViewConfiguration,
+} from "@fluidframework/tree/internal";
 
 const operations = Number(process.argv[2]);
 const history = JSON.parse(readFileSync(process.argv[3], "utf8"));
@@ -78,7 +83,154 @@ async function largeSummary() {
 }
 let stored;
 
+// Returns the storage of a channel's summary. Its blobs are encoded in advance.
+function storageOf(channel) {
+  const blobs = new Map();
+  const folders = new Map();
+  const add = (path, { tree, content }) => {
+    if (tree === undefined) return void blobs.set(path, new TextEncoder().encode(content).buffer);
+    folders.set(path, Object.keys(tree).filter((name) => tree[name].tree === undefined));
+    for (const name of Object.keys(tree)) add(path === "" ? name : `${path}/${name}`, tree[name]);
+  };
+  add("", channel.getAttachSummary().summary);
+  return { readBlob: async (path) => blobs.get(path), contains: async (path) => blobs.has(path),
+    list: async (path) => folders.get(path.replace(/\/$/, "")) ?? [], getSnapshotTree: () => undefined };
+}
+
+// Returns a workload whose clients load a summary: before the round if they edit, otherwise in it.
+function loaded({ factory, summary, open, end }, count, edit) {
+  async function load({ service, runtimes, channels }) {
+    for (const runtime of runtimes) {
+      const services = { deltaConnection: runtime.createDeltaConnection(), objectStorage: summary().storage };
+      channels.push(open(await factory.load(runtime, "channel", services, factory.attributes)));
+    }
+    return { service, channels };
+  }
+  return {
+    prepare() {
+      const service = new MockContainerRuntimeFactory();
+      const runtimes = ["one", "two", "three", "four"].slice(0, count).map((clientId) => {
+        const { ids } = summary();
+        const runtime = newRuntime({ clientId, idCompressor: ids && deserializeIdCompressor(ids, createSessionId()) });
+        service.createContainerRuntime(runtime);
+        return runtime;
+      });
+      return edit ? load({ service, runtimes, channels: [] }) : { service, runtimes, channels: [] };
+    },
+    run: edit ?? load,
+    end,
+  };
+}
+
+function once(make) {
+  let made;
+  return () => (made ??= make());
+}
+
+const COLUMNS = 10;
+const CARDS = 10_000;
+const schemas = new SchemaFactory("bench");
+class Card extends schemas.object("Card", { title: schemas.string, rank: schemas.number }) {}
+class Column extends schemas.array("Column", Card) {}
+class Board extends schemas.array("Board", Column) {}
+const board = new TreeViewConfiguration({ schema: Board });
+const card = (number) => ({ title: `card ${number}`, rank: number });
+
+// This forest loads faster than the default one, and takes less memory.
+const treeFactory = configuredSharedTree({ forest: ForestTypeOptimized }).getFactory();
+const tree = {
+  factory: treeFactory,
+  summary: once(() => {
+    const idCompressor = createIdCompressor();
+    const channel = treeFactory.create(newRuntime({ idCompressor, attachState: "Detached" }), "channel");
+    channel.viewWith(board).initialize(Array.from({ length: COLUMNS },
+      (_, i) => Array.from({ length: CARDS / COLUMNS }, (__, k) => card(k * COLUMNS + i))));
+    idCompressor.finalizeCreationRange(idCompressor.takeNextCreationRange());
+    return { storage: storageOf(channel), ids: idCompressor.serialize(false) };
+  }),
+  open(channel) {
+    const view = channel.viewWith(board);
+    if (view.root[3][7].title === undefined) throw new Error("the tree is incomplete");
+    return view;
+  },
+  // The export creates no objects for the nodes, which would count as memory.
+  end: (view) => String(TreeAlpha.exportConcise(view.root)
+    .reduce((hash, column) => column.reduce((sum, { rank }) => (sum * 31 + rank) | 0, (hash * 31 + 1) | 0), 0)),
+};
+
+const editTree = (isMove) => ({ service, channels }) => {
+  const below = chance(17);
+  const writers = channels.length === 4 ? 4 : 1;
+  for (let i = 0; i < operations; i++) {
+    const moves = isMove(below);
+    const { root } = channels[i % writers];
+    const column = root[below(COLUMNS)];
+    const what = column.length === 0 ? 0 : moves ? -1 : below(10);
+    const at = below(Math.max(1, column.length));
+    if (what < 0) {
+      const target = root[below(COLUMNS)];
+      target.moveToIndex(below(target.length + 1), at, column);
+    } else if (what < 2) column.insertAt(at, new Card(card(CARDS + i)));
+    else if (what < 4) column.removeAt(at);
+    else column[at].rank = CARDS + i;
+    if (writers === 1 || (i + 1) % 20 === 0) service.processAllMessages();
+  }
+  service.processAllMessages();
+};
+
+const SIDE = 1000;
+const newMatrix = () => SharedMatrix.getFactory().create(newRuntime({ attachState: "Detached" }), "channel");
+
+function fill(channel) {
+  channel.insertRows(0, SIDE);
+  channel.insertCols(0, SIDE);
+  for (let row = 0; row < SIDE; row++) {
+    for (let col = 0; col < SIDE; col++) channel.setCell(row, col, row * SIDE + col);
+  }
+  return channel;
+}
+
+const matrix = {
+  factory: SharedMatrix.getFactory(),
+  summary: once(() => ({ storage: storageOf(fill(newMatrix())) })),
+  open(channel) {
+    if (channel.getCell(3, 7) === undefined) throw new Error("the matrix is incomplete");
+    return channel;
+  },
+  end(channel) {
+    let hash = 0;
+    for (let row = 0; row < channel.rowCount; row += Math.floor(channel.rowCount / 100)) {
+      for (let col = 0; col < channel.colCount; col += channel.colCount / 100) {
+        hash = (hash * 31 + (channel.getCell(row, col) ?? 0)) | 0;
+      }
+    }
+    return `${channel.rowCount} ${hash}`;
+  },
+};
+const detached = (edit) => ({ prepare: () => ({ channels: [newMatrix()] }), run: ({ channels }) => edit(channels[0]), end: matrix.end });
+
+const editMatrix = (edit) => ({ service, channels: [channel] }) => {
+  const below = chance(17);
+  for (let i = 0; i < operations; i++) {
+    edit(channel, below, i);
+    service.processAllMessages();
+  }
+};
+
 const workloads = {
+  "tree-loading": loaded(tree, 1),
+  "tree-editing": loaded(tree, 2, editTree(() => false)),
+  "tree-moving": loaded(tree, 2, editTree(() => true)),
+  "tree-writers": loaded(tree, 4, editTree((below) => below(2) === 0)),
+  "matrix-filling": detached(fill),
+  "matrix-sparse": detached((channel) => {
+    channel.insertRows(0, SIDE * 10);
+    channel.insertCols(0, SIDE * 10);
+    for (let i = 0; i < SIDE; i++) channel.setCell(i * 10, i * 10, i);
+  }),
+  "matrix-loading": loaded(matrix, 1),
+  "matrix-rows": loaded(matrix, 2, editMatrix((channel, below) => channel.insertRows(below(channel.rowCount + 1), 1))),
+  "matrix-cells": loaded(matrix, 2, editMatrix((channel, below, i) => channel.setCell(below(SIDE), below(SIDE), -1 - i))),
   typing: {
     factory: SharedString.getFactory(),
     run({ service, channels: [string] }) {

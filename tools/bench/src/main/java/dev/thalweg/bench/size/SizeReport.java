@@ -2,6 +2,8 @@ package dev.thalweg.bench.size;
 
 import dev.thalweg.bench.Page;
 import dev.thalweg.bench.size.Bundle.Weight;
+import dev.thalweg.testkit.peers.NpmProject;
+import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,16 +29,38 @@ public final class SizeReport implements Callable<Integer> {
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example docs/benchmarks.md.")
     private @Nullable Path page;
 
+    @Option(names = "--fluid", description = "Also bundle Fluid's client with SharedTree, which npm installs.")
+    private boolean fluid;
+
     @Override
-    public Integer call() throws IOException {
-        List<Weight> weights = weigh(PROJECT, Bundle.ALL);
+    public Integer call() throws IOException, InterruptedException {
+        List<Bundle> bundles = new ArrayList<>(Bundle.ALL);
+        if (fluid) {
+            bundles.add(bundleFluid());
+        }
+        List<Weight> weights = weigh(PROJECT, bundles);
         System.out.print(table(weights));
         if (page != null) {
-            Page.replace(page, "size", "./dev size", table(weights));
+            Page.replace(page, "size", fluid ? "./dev size --fluid" : "./dev size", table(weights));
         }
         List<String> complaints = complaints(weights);
         complaints.forEach(System.err::println);
         return complaints.isEmpty() ? 0 : 1;
+    }
+
+    /** Bundles what a program with a tree imports from Fluid's packages, as for production. */
+    private static Bundle bundleFluid() throws IOException, InterruptedException {
+        Path place = NpmProject.install("tools/bench/peers/fluid");
+        Path folder = Files.createDirectories(place.resolve("target"));
+        Files.writeString(folder.resolve("imports.js"), """
+                export { AzureClient } from "@fluidframework/azure-client";
+                export { SchemaFactory, Tree, TreeViewConfiguration } from "@fluidframework/tree";
+                export { SharedTree } from "@fluidframework/tree/legacy";
+                """);
+        ProcessCommand.of(place.resolve("node_modules/.bin/esbuild").toAbsolutePath().toString(), "imports.js",
+                "--bundle", "--minify", "--format=esm", "--legal-comments=none", "--outfile=fluid.js").folder(folder).run();
+        return new Bundle("Fluid's AzureClient with SharedTree", "JavaScript",
+                List.of(folder.resolve("fluid.js").toString()), 0);
     }
 
     /**

@@ -33,14 +33,19 @@ import picocli.CommandLine.Option;
     "packages, which npm installs. They take turns, and the final states must be equal."})
 public final class StructuresBenchmark implements Callable<Integer> {
     private static final int WARM_UP = 5;
-    private static final Duration STRING_WARM_UP = Duration.ofSeconds(2);
+    private static final Duration TIMED_WARM_UP = Duration.ofSeconds(2);
+    private static final Duration TREE_WARM_UP = Duration.ofSeconds(4);
+    /* More matrices of a million cells would fill the heap. */
+    private static final int KEPT_ROUNDS = 20;
     private static final Path TYPED = Path.of("tools/bench/target/structures/history.json");
 
     private enum Part {
-        all, string, others
+        all, string, tree, matrix, others
     }
 
-    @Option(names = "--only", defaultValue = "all", description = "SharedString or the others: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
+    private record Task(String name, String title, int clients) {}
+
+    @Option(names = "--only", defaultValue = "all", description = "Which structures: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE}).")
     private Part part = Part.all;
 
     @Option(names = "--history", paramLabel = "FILE", description = "A sequential editing history, whose first edits are typed (${DEFAULT-VALUE}).")
@@ -72,11 +77,17 @@ public final class StructuresBenchmark implements Callable<Integer> {
                         Path.of("tools/programs/target/bench/workloads.mjs").toAbsolutePath().toString(), count, typed);
                 Side fluid = Side.node("Fluid's", place.resolve("bench.mjs").toString(), count, typed)) {
             List<Side> sides = List.of(jvm, javaScript, fluid);
-            if (part != Part.string) {
+            if (part == Part.all || part == Part.others) {
                 publish("structures", Part.others, others(sides));
             }
             if (strings) {
                 publish("string", Part.string, strings(sides, history.size()));
+            }
+            if (part == Part.all || part == Part.tree) {
+                publish("tree", Part.tree, trees(sides));
+            }
+            if (part == Part.all || part == Part.matrix) {
+                publish("matrix", Part.matrix, matrices(sides));
             }
         }
         return 0;
@@ -85,23 +96,57 @@ public final class StructuresBenchmark implements Callable<Integer> {
     private String others(List<Side> sides) throws IOException {
         StringBuilder table = new StringBuilder(heading("edits", "µs each", "times as fast"));
         for (Workload workload : Workload.values()) {
-            table.append(row(workload.title, measure(workload.peerName, sides), 1000.0 / operations));
+            table.append(row(workload.title, measure(workload.peerName, sides, WARM_UP), 1000.0 / operations));
             release(sides);
         }
         return table.toString();
     }
 
     private String strings(List<Side> sides, int typed) throws IOException {
-        record Task(String name, String title, int clients) {}
+        return compare(sides, WARM_UP, List.of(
+                new Task("typing", String.format(Locale.ROOT, "typing %,d edits of a recorded history", typed), 2),
+                new Task("writers", counted("edits by four concurrent writers"), 4),
+                new Task("loading", "loading 1,000,000 characters in 20,000 segments", 1)));
+    }
+
+    private String trees(List<Side> sides) throws IOException {
+        String compared = compare(sides, 1, List.of(new Task("tree-loading", "loading 10,000 cards", 1),
+                new Task("tree-editing", counted("edits"), 2), new Task("tree-moving", counted("moves"), 2),
+                new Task("tree-writers", counted("edits and moves by four concurrent writers"), 4)));
+        List<Side> ours = sides.subList(0, 2);
+        warmUp("tree-small", ours);
+        double[] small = measure("tree-small", ours, 1);
+        double[] large = measure("tree-large", ours, 1);
+        release(ours);
+        StringBuilder growth = new StringBuilder(
+                "| an edit or a move | in 1,000 cards, µs | in 100,000 cards, µs | ratio |\n|---|--:|--:|--:|\n");
+        for (int i = 0; i < ours.size(); i++) {
+            growth.append(String.format(Locale.ROOT, "| %s | %.1f | %.1f | %.1f |\n", ours.get(i).name(),
+                    small[i] * 1000 / operations, large[i] * 1000 / operations, large[i] / small[i]));
+        }
+        return compared + "\n" + growth;
+    }
+
+    private String matrices(List<Side> sides) throws IOException {
+        return compare(sides, 1, List.of(new Task("matrix-filling", "filling 1,000,000 cells", 1),
+                new Task("matrix-loading", "loading 1,000,000 cells", 1),
+                new Task("matrix-rows", counted("insertions of a row"), 2),
+                new Task("matrix-cells", counted("writes to a cell"), 2),
+                new Task("matrix-sparse", "filling 1,000 of 100,000,000 cells", 1)));
+    }
+
+    private String counted(String what) {
+        return String.format(Locale.ROOT, "%,d %s", operations, what);
+    }
+
+    /** Returns the tables of times and of memory. */
+    private String compare(List<Side> sides, int unmeasured, List<Task> tasks) throws IOException {
         StringBuilder times = new StringBuilder(heading("task", "ms", "times as fast"));
         StringBuilder memory = new StringBuilder(heading("memory of a client after", "kB", "times as small"));
-        for (Task task : List.of(
-                new Task("typing", String.format(Locale.ROOT, "typing %,d edits of a recorded history", typed), 2),
-                new Task("writers", String.format(Locale.ROOT, "%,d edits by four concurrent writers", operations), 4),
-                new Task("loading", "loading 1,000,000 characters in 20,000 segments", 1))) {
+        for (Task task : tasks) {
             warmUp(task.name(), sides);
-            times.append(row(task.title(), measure(task.name(), sides), 1));
-            memory.append(row(task.title(), release(sides), 1e-3 / (WARM_UP + rounds) / task.clients()));
+            times.append(row(task.title(), measure(task.name(), sides, unmeasured), 1));
+            memory.append(row(task.title(), release(sides), 1e-3 / (unmeasured + rounds) / task.clients()));
         }
         return times + "\n" + memory;
     }
@@ -140,25 +185,30 @@ public final class StructuresBenchmark implements Callable<Integer> {
     }
 
     /**
-     * Lets each side repeat a workload for the same time. Rounds that suit Fluid's string are so short for the others
+     * Lets each side repeat a workload for the same time. Rounds that suit Fluid's structures are so short for the others
      * that a fixed number of them ends before the code has been compiled.
      */
     private static void warmUp(String workload, List<Side> sides) throws IOException {
+        Duration duration = workload.startsWith("tree") ? TREE_WARM_UP : TIMED_WARM_UP;
         for (Side side : sides) {
             // The first round does not count, because it may have to write the summary that all rounds load.
             side.play(workload);
             long start = System.nanoTime();
-            while (System.nanoTime() - start < STRING_WARM_UP.toNanos()) {
+            int played = 0;
+            while (System.nanoTime() - start < duration.toNanos()) {
                 side.play(workload);
+                if (++played % KEPT_ROUNDS == 0) {
+                    side.release();
+                }
             }
             side.release();
         }
     }
 
     /** Returns the median time of a round of each side in ms. The sides take turns in each round. */
-    private double[] measure(String workload, List<Side> sides) throws IOException {
+    private double[] measure(String workload, List<Side> sides, int unmeasured) throws IOException {
         double[][] millis = new double[sides.size()][rounds];
-        for (int i = -WARM_UP; i < rounds; i++) {
+        for (int i = -unmeasured; i < rounds; i++) {
             String end = "";
             for (int side = 0; side < sides.size(); side++) {
                 Side.Round round = sides.get(side).play(workload);

@@ -10,6 +10,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.OpenHost;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Clients with one channel each, and a service that sequences their operations. Every operation is sent as JSON text,
@@ -35,8 +36,13 @@ public final class Clients<C extends SharedObject<?, ?>> implements Roster {
 
     /** Creates up to four connected channels of a type. */
     public Clients(ChannelType<C> type, int count) {
+        this(count, name -> type.create("channel", name));
+    }
+
+    /** Connects up to four channels, which a function makes from the names of their clients. */
+    Clients(int count, Function<String, C> open) {
         names = NAMES.subList(0, count);
-        channels = names.stream().map(name -> type.create("channel", name)).toList();
+        channels = names.stream().map(open).toList();
         for (int i = 0; i < channels.size(); i++) {
             channels.get(i).driver().bind(new Client(i));
             channels.get(i).connectionChanged(true, NAMES.get(i));
@@ -46,6 +52,10 @@ public final class Clients<C extends SharedObject<?, ?>> implements Roster {
     /** Returns the channel of a client, from 0. */
     public C channel(int client) {
         return channels.get(client);
+    }
+
+    List<C> channels() {
+        return channels;
     }
 
     /** Sequences and delivers all operations, and those that they cause. */

@@ -9,6 +9,9 @@ import java.util.List;
 
 /** Prepares the rounds of {@code ./dev bench structures}, and keeps them so that their memory can be measured. */
 public final class WorkloadRounds {
+    private static final int CARDS = 10_000;
+
+    private final MatrixWork matrices = new MatrixWork();
     private final List<StringWork.Patch> history = new ArrayList<>();
     private final List<Workload.Round> kept = new ArrayList<>();
 
@@ -35,13 +38,24 @@ public final class WorkloadRounds {
     /**
      * Prepares a round.
      *
-     * @param name of a {@link Workload}, or for a string {@code typing}, {@code writers} or {@code loading}
+     * @param name of a {@link Workload}, or of a task for strings, trees or matrices
      */
     public Workload.Round prepare(String name, int operations) {
         Workload.Round round = switch (name) {
             case "typing" -> StringWork.typing(history);
             case "writers" -> StringWork.writers(operations);
             case "loading" -> StringWork.loading();
+            case "tree-loading" -> TreeWork.loading(CARDS);
+            case "tree-editing" -> TreeWork.editing(CARDS, TreeWork.Edits.CHANGES, 1, operations);
+            case "tree-moving" -> TreeWork.editing(CARDS, TreeWork.Edits.MOVES, 1, operations);
+            case "tree-writers" -> TreeWork.editing(CARDS, TreeWork.Edits.MIXED, 4, operations);
+            case "tree-small" -> TreeWork.editing(CARDS / 10, TreeWork.Edits.MIXED, 1, operations);
+            case "tree-large" -> TreeWork.editing(CARDS * 10, TreeWork.Edits.MIXED, 1, operations);
+            case "matrix-filling" -> MatrixWork.filling();
+            case "matrix-sparse" -> MatrixWork.sparse();
+            case "matrix-loading" -> matrices.loading();
+            case "matrix-rows" -> matrices.editing(true, operations);
+            case "matrix-cells" -> matrices.editing(false, operations);
             default -> Workload.of(name).prepare(operations);
         };
         kept.add(round);
