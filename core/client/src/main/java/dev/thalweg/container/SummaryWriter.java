@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * written, because it would lose the change.
  */
 final class SummaryWriter {
+    private static final String DELETED_NODES = "__deletedNodes";
+
     /** The summary that the container was loaded from, if that is not one of the service. */
     @Nullable SummaryBase loaded;
 
@@ -129,6 +131,7 @@ final class SummaryWriter {
                         DocumentFormat.RECENT_BATCHES, DocumentFormat.CHUNKS -> false;
                 // It can name a client that has left. Without it, Fluid's clients elect the eldest one of the quorum.
                 case DocumentFormat.ELECTED_SUMMARIZER -> false;
+                case DocumentFormat.GC -> false;
                 case DocumentFormat.ID_COMPRESSOR -> !allocated;
                 case DocumentFormat.BLOBS -> !attached;
                 default -> !ProtocolState.ofService(part);
@@ -137,12 +140,31 @@ final class SummaryWriter {
                 root.put(part, handle("", part, entry.getValue()));
             }
         }
+        SummaryNode deleted = deletedNodes(base.tree());
+        if (deleted != null) {
+            root.put(DocumentFormat.GC, collected(handle("/" + DocumentFormat.GC, DELETED_NODES, deleted)));
+        }
         if (loaded != null && loaded.sequenceNumber() > base.sequenceNumber()) {
             // These parts may have changed between the two summaries.
             keep(root, loaded, DocumentFormat.ID_COMPRESSOR, allocated);
             keep(root, loaded, DocumentFormat.BLOBS, attached);
         }
         return root.build();
+    }
+
+    /**
+     * Returns the list of what Fluid's garbage collection has deleted, or null. The rest of its state must not be
+     * copied: Fluid's clients would take the references in it for those of all channels that they have not seen change,
+     * and collect what only newer handles refer to. Without it, they read the handles of all channels.
+     */
+    static @Nullable SummaryNode deletedNodes(SummaryNode.Tree summary) {
+        SummaryNode.Tree state = summary.tree(DocumentFormat.GC);
+        return state == null ? null : state.get(DELETED_NODES);
+    }
+
+    /** Returns a state of Fluid's garbage collection that has only {@link #deletedNodes}. */
+    static SummaryNode collected(SummaryNode deleted) {
+        return new SummaryBuilder().put(DELETED_NODES, deleted).build();
     }
 
     private static void keep(SummaryBuilder root, SummaryBase source, String part, boolean written) {

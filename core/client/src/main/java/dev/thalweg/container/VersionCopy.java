@@ -56,9 +56,15 @@ final class VersionCopy {
         if (ids != null && ids.changedAt() > 0) {
             entries.put(DocumentFormat.ID_COMPRESSOR, SummaryNode.Blob.of(ids.write()));
         }
-        CompressedSummary.expand(stored.tree()).entries().forEach((part, node) -> {
+        SummaryNode.Tree source = CompressedSummary.expand(stored.tree());
+        SummaryNode deleted = SummaryWriter.deletedNodes(source);
+        if (deleted != null) {
+            entries.put(DocumentFormat.GC, SummaryWriter.collected(deleted));
+        }
+        source.entries().forEach((part, node) -> {
             boolean temporary = part.equals(DocumentFormat.RECENT_BATCHES) || part.equals(DocumentFormat.CHUNKS)
-                    || part.equals(CompressedSummary.MARKER) || ProtocolState.ofService(part);
+                    || part.equals(DocumentFormat.GC) || part.equals(CompressedSummary.MARKER)
+                    || ProtocolState.ofService(part);
             if (!temporary) {
                 entries.putIfAbsent(part, node);
             }

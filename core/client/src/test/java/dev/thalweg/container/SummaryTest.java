@@ -117,13 +117,26 @@ class SummaryTest {
 
         SummaryNode.Tree before = foreign();
         SummaryNode.Tree after = latest().tree();
-        assertThat(after.get("gc")).isEqualTo(before.get("gc"));
         assertThat(after.get(".idCompressor")).isEqualTo(before.get(".idCompressor"));
         assertThat(Objects.requireNonNull(after.tree(".blobs")).get("0"))
                 .isEqualTo(Objects.requireNonNull(before.tree(".blobs")).get("0"));
         assertThat(channel(after, "_Q")).isEqualTo(channel(before, "_Q"));
         assertThat(channel(after, "_C").text("header")).contains("\"k\"");
         assertThat(after.get(".electedSummarizer")).as("an outdated election").isNull();
+    }
+
+    @Test
+    void outdatedReferencesOfFluidsGarbageCollectionAreOmitted() {
+        rig.found(foreign());
+        Peer a = rig.join();
+        Peer s = rig.join(Rig.SUMMARIZER);
+        for (int round = 0; round < 2; round++) {
+            a.set("k", round);
+            rig.service.settle();
+            summarize(s);
+            assertThat(latest().tree().get("gc"))
+                    .isEqualTo(new SummaryBuilder().text("__deletedNodes", "[\"/C\"]").build());
+        }
     }
 
     @Test
@@ -377,7 +390,8 @@ class SummaryTest {
                         + "\"version\":1,\"refSeq\":0,\"runtime\":{\"explicitSchemaControl\":true}}}")
                 .text(".idCompressor", "\"AAAA\"").text(".aliases", "[[\"rootDOId\",\"A\"]]")
                 .text(".electedSummarizer", "{\"electionSequenceNumber\":0}")
-                .put("gc", new SummaryBuilder().text("__gc_root", "{\"gcNodes\":{}}").build())
+                .put("gc", new SummaryBuilder().text("__gc_root", "{\"gcNodes\":{}}")
+                        .text("__tombstones", "[\"/B\"]").text("__deletedNodes", "[\"/C\"]").build())
                 .put(".blobs", new SummaryBuilder().text("0", "blob").text(".redirectTable", "[]").build()).build();
     }
 }
