@@ -297,6 +297,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
             return;
         }
         try {
+            DeepContents.require(contents, object);
             object.driver().process(contents, context, own);
         } catch (ProtocolException e) {
             quarantine(context.sequenceNumber(), e.getMessage());

@@ -6,6 +6,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -338,6 +339,9 @@ final class DataStores implements PendingOp.Owner {
             }
         } catch (ProtocolException e) {
             unreadable = e.getMessage();
+            if (container.types.find(attributes.type()) instanceof TreeChannelType trees) {
+                object = (SharedObject<?, ?>) trees.unreadable(id, ids, unreadable);
+            }
         }
         Channel channel = new Channel(container, store.id(), id, attributes, object, tree, sequenceNumber);
         add(store, channel);

@@ -80,6 +80,10 @@ final class Loader {
             throw new IllegalArgumentException("there is no " + what);
         }
         SharedObject<?, ?> object = channel.object();
+        if (object == null && channel.quarantine() != null
+                && channel.attributes().type().equals(type.attributes().type())) {
+            throw new IllegalArgumentException(what + " cannot be read: " + channel.quarantine());
+        }
         if (object == null || !channel.attributes().type().equals(type.attributes().type())) {
             throw new IllegalArgumentException(what + " is of type " + channel.attributes().type() + ", not "
                     + type.attributes().type() + (channel.quarantine() == null ? "" : ": " + channel.quarantine()));

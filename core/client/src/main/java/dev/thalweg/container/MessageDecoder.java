@@ -3,13 +3,14 @@ package dev.thalweg.container;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
-import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,10 +77,13 @@ final class MessageDecoder {
      * @throws ProtocolException if the message is invalid
      */
     static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks) throws ProtocolException {
-        if (!(message.body() instanceof MessageBody.Op op)) {
+        if (message.type() != MessageType.OP) {
             throw new ProtocolException("expected a runtime operation, was " + message.type().wireName());
         }
-        JsonObject contents = JsonCasts.object(op.contents(), "contents");
+        RawJson raw = message.contents();
+        JsonValue payload = raw == null ? JsonNull.NULL : raw.value();
+        JsonObject contents = JsonCasts.object(
+                payload instanceof JsonString text ? DeepContents.parse(text.value()) : payload, "contents");
         JsonObject metadata = metadata(message);
         String compression = message.compression();
         if (compression == null && "chunkedOp".equals(contents.optionalString("type"))) {
@@ -88,7 +92,7 @@ final class MessageDecoder {
             if (whole == null) {
                 return new Content.Chunk();
             }
-            contents = JsonCasts.object(JsonValue.parse(whole, MessageBody.CONTENTS), "chunkedOp");
+            contents = JsonCasts.object(DeepContents.parse(whole), "chunkedOp");
             compression = chunk.optionalString("originalCompression");
             JsonObject original = chunk.optionalObject("originalMetadata");
             metadata = original == null ? metadata : original;

@@ -5,11 +5,9 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.lz4.Lz4Frame;
-import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.storage.Blobs;
 import java.util.ArrayList;
@@ -101,7 +99,7 @@ final class OpCompressor {
             throw new ProtocolException(PACKED + " must be base64: " + e.getMessage());
         }
         JsonArray batch = JsonCasts.array(
-                JsonValue.parse(Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED)), MessageBody.CONTENTS), PACKED);
+                DeepContents.parse(Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED))), PACKED);
         if (batch.size() != 1) {
             // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients
             // do not do this.

@@ -6,6 +6,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.dds.tree.internal.Commit;
 import dev.thalweg.dds.tree.internal.Editor;
 import dev.thalweg.dds.tree.internal.Node;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * optimistically. They refer to nodes and not to paths, so an edit reaches its node wherever other clients move it.
  *
  * <p>{@link #initialize} a new tree once, then read and edit it from its {@link #root}. Every edit is checked against
- * the stored schema. Edits throw an {@link IllegalStateException} if the channel does not accept them.
+ * the stored schema. Edits throw an {@link IllegalStateException} if the channel does not accept them. Reads do so
+ * as well if the tree is quarantined because its summary is invalid or has an unknown version.
  *
  * <p>Compatible with Fluid's SharedTree.
  */
@@ -228,7 +230,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         }
     }
 
-    private static final class Type implements ChannelType<SharedTree> {
+    private static final class Type implements ChannelType<SharedTree>, TreeChannelType {
         @Override
         public ChannelAttributes attributes() {
             return ChannelAttributes.of("https://graph.microsoft.com/types/tree", "0.0.0");
@@ -253,6 +255,12 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         public SharedTree load(String id, String replica, SummaryNode.Tree summary, DocumentIds ids)
                 throws ProtocolException {
             return new SharedTree(id, TreeKernel.load(summary, ids));
+        }
+
+        @Override
+        public @Nullable SharedTree unreadable(String id, DocumentIds ids, String reason) {
+            return ids.space() == null ? null
+                    : new SharedTree(id, TreeKernel.unreadable(ids, "tree " + id + " cannot be read: " + reason));
         }
     }
 }

@@ -68,7 +68,7 @@ final class BatchReader {
         this.revisions = revisions;
         this.author = author;
         this.chunks = chunks;
-        batch.integer("version", 1, 2);
+        Wire.version(batch, "the field batch", 2);
         identifiers = batch.array("identifiers");
         data = batch.array("data");
         JsonArray encoded = batch.array("shapes");

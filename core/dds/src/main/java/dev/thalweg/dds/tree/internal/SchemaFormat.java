@@ -32,7 +32,7 @@ public final class SchemaFormat {
      */
     public static TreeSchema read(JsonValue json) throws ProtocolException {
         JsonObject schema = JsonCasts.object(json, "schema");
-        int version = schema.integer("version", 1, 2);
+        int version = Wire.version(schema, "the schema", 2);
         JsonObject stored = schema.object("nodes");
         Map<String, NodeSchema> nodes = new LinkedHashMap<>();
         for (int i = 0; i < stored.size(); i++) {

@@ -79,6 +79,8 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
     /* The sequence number up to which the commits of the summary could not be read, and why. */
     private int unreadUntil;
     private String unread = "";
+    /* False if not even the state in the summary could be read. */
+    private boolean readable = true;
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
 
@@ -107,11 +109,12 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
         if (ids.space() == null) {
             throw new ProtocolException(NO_IDS);
         }
-        JsonObject history = TreeSummary.history(summary);
         TreeKernel kernel = new TreeKernel(ids);
         TreeSummary reader = new TreeSummary(kernel.timeline);
         reader.readState(summary);
+        JsonObject history = JsonObject.EMPTY;
         try {
+            history = TreeSummary.history(summary);
             reader.readHistory(history);
         } catch (ProtocolException | IllegalStateException e) {
             // The state is still right, and the commits only matter for operations that are concurrent to them.
@@ -123,6 +126,15 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
         return kernel;
     }
 
+    /** Returns a tree that throws an exception with a message when it is read or edited. */
+    public static TreeKernel unreadable(DocumentIds ids, String message) {
+        TreeKernel kernel = new TreeKernel(ids);
+        kernel.readable = false;
+        kernel.unreadUntil = Commit.NEVER;
+        kernel.unread = message;
+        return kernel;
+    }
+
     /** Sets the channel. */
     public void connect(Host channel) {
         host = channel;
@@ -131,6 +143,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
     /** Makes the nodes show this client's view. Must be called before they are read. */
     public void settle() {
         if (!settled && editor == null) {
+            if (!readable) {
+                throw new IllegalStateException(unread);
+            }
             // While a grouped batch is processed, the view ends before it, as new operations will claim.
             int reference = host().attached() ? host().reference() : Commit.TRUNK - 1;
             timeline.show(revisions.local(), reference);
@@ -238,6 +253,8 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
         submitting = commit;
         try {
             host().submit(operation);
+        } catch (IllegalArgumentException e) {
+            throw submitting == commit ? operation.explain(e) : e;
         } finally {
             if (submitting == commit) {
                 submitting = null;
@@ -351,13 +368,13 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent> {
 
     @Override
     public JsonValue snapshot() {
-        Node root = root();
+        Node root = readable ? root() : null;
         return root == null ? JsonNull.NULL : Contents.toJson(root);
     }
 
     @Override
     public void check() {
-        Node root = root();
+        Node root = readable ? root() : null;
         if (root != null) {
             check(root);
         }

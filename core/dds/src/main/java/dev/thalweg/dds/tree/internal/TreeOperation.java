@@ -1,6 +1,8 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param commit the commit if it is this client's, otherwise null
  */
 record TreeOperation(JsonObject json, @Nullable Commit commit) implements ChannelOperation {
+    /* The limit of every channel for the operations that it sends. */
+    private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() - 4;
+    /* The deepest node whose edits fit: the path to the root takes 10 levels, each further node 5, and a mark up to 8. */
+    private static final int MAX_NODE_DEPTH = (MAX_DEPTH - 18) / 5;
+
     @Override
     public JsonValue toJson() {
         return json;
@@ -21,5 +28,35 @@ record TreeOperation(JsonObject json, @Nullable Commit commit) implements Channe
     @Override
     public boolean repeatable(boolean sent) {
         return false;
+    }
+
+    /** Returns an exception that names the depth if that is why the channel has refused this operation. */
+    IllegalArgumentException explain(IllegalArgumentException refusal) {
+        int depth = depth(json, null);
+        if (depth <= MAX_DEPTH) {
+            return refusal;
+        }
+        int level = depth(json, "fieldChanges") - 1;
+        return new IllegalArgumentException(level > MAX_NODE_DEPTH
+                ? "the edit changes a node " + level + " levels below the root, the limit is " + MAX_NODE_DEPTH
+                : "the operation of the edit has " + depth + " nested arrays and objects, the limit is " + MAX_DEPTH,
+                refusal);
+    }
+
+    /* Returns the nesting of the members with a name, or of all arrays and objects if that is null. */
+    private static int depth(JsonValue value, @Nullable String name) {
+        int deepest = 0;
+        if (value instanceof JsonObject object) {
+            for (int i = 0; i < object.size(); i++) {
+                deepest = Math.max(deepest, depth(object.value(i), name) + (object.name(i).equals(name) ? 1 : 0));
+            }
+        } else if (value instanceof JsonArray array) {
+            for (JsonValue element : array.values()) {
+                deepest = Math.max(deepest, depth(element, name));
+            }
+        } else {
+            return 0;
+        }
+        return name == null ? deepest + 1 : deepest;
     }
 }

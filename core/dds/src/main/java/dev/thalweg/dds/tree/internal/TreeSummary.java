@@ -31,7 +31,7 @@ final class TreeSummary {
     private static final String METADATA = "customMetadata";
     private static final String VERSION = "{\"version\":2}";
     private static final JsonValue ROOT = JsonValue.of("root");
-    private static final JsonLimits LIMITS = new JsonLimits(600, Integer.MAX_VALUE);
+    private static final JsonLimits LIMITS = new JsonLimits(1_000, Integer.MAX_VALUE);
 
     private final Timeline timeline;
     private final Forest forest;
@@ -214,13 +214,34 @@ final class TreeSummary {
 
     /** Loads the schema and the trees of a summary into an empty timeline. */
     void readState(SummaryNode.Tree summary) throws ProtocolException {
-        SummaryNode.Tree indexes = folder(summary, INDEXES);
-        forest.schema = StoredSchema.read(blob(folder(indexes, SCHEMA), "SchemaString"));
-        readForest(folder(indexes, FOREST), blob(folder(indexes, DETACHED), "DetachedFieldIndexBlob"));
+        try {
+            SummaryNode.Tree indexes = folder(summary, INDEXES);
+            forest.schema = StoredSchema.read(blob(folder(indexes, SCHEMA), "SchemaString"));
+            readForest(folder(indexes, FOREST), blob(folder(indexes, DETACHED), "DetachedFieldIndexBlob"));
+        } catch (ProtocolException e) {
+            requireLayouts(summary);
+            throw e;
+        }
+    }
+
+    /* The layout of each folder has a version of its own, which early summaries lack. */
+    private static void requireLayouts(SummaryNode.Tree summary) throws ProtocolException {
+        requireLayout(summary, "the summary", 2);
+        for (String name : List.of(SCHEMA, FOREST, DETACHED, HISTORY)) {
+            requireLayout(folder(summary, INDEXES).tree(name), "the folder " + name, name.equals(FOREST) ? 3 : 2);
+        }
+    }
+
+    private static void requireLayout(SummaryNode.@Nullable Tree folder, String what, int newest)
+            throws ProtocolException {
+        if (folder != null && folder.get(".metadata") != null) {
+            Wire.version(blob(folder, ".metadata"), what, newest);
+        }
     }
 
     /** Returns the commits of a summary, undecoded. */
     static JsonObject history(SummaryNode.Tree summary) throws ProtocolException {
+        requireLayouts(summary);
         return blob(folder(folder(summary, INDEXES), HISTORY), "String");
     }
 
@@ -306,8 +327,8 @@ final class TreeSummary {
 
     private void readForest(SummaryNode.Tree folder, JsonObject detached) throws ProtocolException {
         JsonObject json = blob(folder, folder.get("ForestTree") == null ? "contents" : "ForestTree");
-        json.integer("version", 1, 2);
-        detached.integer("version", 1, 2);
+        Wire.version(json, "the forest", 2);
+        Wire.version(detached, "the index of detached trees", 2);
         Map<String, Name> names = new HashMap<>();
         for (JsonValue each : detached.array("data").values()) {
             JsonArray entry = Wire.tuple(each, 2, "a detached tree");

@@ -33,6 +33,16 @@ final class Wire {
         return array;
     }
 
+    /** Returns the version of a format whose known versions begin at 1. */
+    static int version(JsonObject json, String what, int newest) throws ProtocolException {
+        JsonValue version = json.require("version");
+        double number = version instanceof JsonNumber known ? known.value() : 0;
+        if (number < 1 || number > newest || number != (int) number) {
+            throw new ProtocolException(what + " has version " + version.toJson() + "; known are 1 to " + newest);
+        }
+        return (int) number;
+    }
+
     static int localId(JsonValue json) throws ProtocolException {
         return JsonCasts.integer(json, "a local id", -1, MAX_ID);
     }
