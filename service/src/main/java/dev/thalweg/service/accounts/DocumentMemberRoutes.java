@@ -118,7 +118,8 @@ final class DocumentMemberRoutes {
             throws AccountException, ProtocolException, SQLException {
         DocumentKey key = DocumentRights.key(invitation.tenantId(), document);
         role(call);
-        if (!members.invite(key, rights.incarnation(key), invitation, hash, manager(call))) {
+        String inviter = call.caller() instanceof Caller.LoggedIn ? call.caller().actor() : null;
+        if (!members.invite(key, rights.incarnation(key), invitation, hash, inviter, manager(call))) {
             throw changedMeanwhile();
         }
     }

@@ -204,6 +204,13 @@ final class DocumentMemberStore {
         }
     }
 
+    /** Deletes the invitations that a former administrator created in tenants where they cannot edit. */
+    static void administratorRemoved(Transaction work, String userId) throws SQLException {
+        work.update("DELETE FROM account_document_invitation WHERE inviter = ? AND tenant_id NOT IN"
+                + " (SELECT tenant_id FROM account_member WHERE user_id = ? AND role <> ?)", userId, userId,
+                Role.VIEWER.label());
+    }
+
     // ---- invitations
 
     private static Invitation invitation(ResultSet row) throws SQLException {
@@ -211,9 +218,13 @@ final class DocumentMemberStore {
                 row.getLong(4), row.getString(5));
     }
 
-    /** Returns false if the tenant does not exist or the manager has lost the right; see {@link #change}. */
-    boolean invite(DocumentKey key, long incarnation, Invitation invitation, String hash, @Nullable String manager)
-            throws SQLException {
+    /**
+     * Returns false if the tenant does not exist or the manager has lost the right; see {@link #change}.
+     *
+     * @param inviter null for the administrator key
+     */
+    boolean invite(DocumentKey key, long incarnation, Invitation invitation, String hash, @Nullable String inviter,
+            @Nullable String manager) throws SQLException {
         return database.write(work -> {
             if (!lock(work, key, manager)) {
                 return false;
@@ -221,7 +232,7 @@ final class DocumentMemberStore {
             add(work, key, incarnation, null, "NOTHING");
             return work.update("INSERT INTO account_document_invitation (hash, id, tenant_id, document_id, role,"
                     + " inviter, expires) VALUES (?, ?, ?, ?, ?, ?, ?)", hash, invitation.id(), key.tenantId(),
-                    key.documentId(), invitation.role().label(), manager, invitation.expires()) > 0;
+                    key.documentId(), invitation.role().label(), inviter, invitation.expires()) > 0;
         });
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes with which an administrator issues a code, and a user sets a new password with it. A code is valid once, until
- * it expires, another one is issued, or the password is changed.
+ * it expires, another one is issued, or the password is changed, and only while its issuer is an administrator.
  */
 final class PasswordResets {
     private final AccountStore store;
@@ -43,11 +43,11 @@ final class PasswordResets {
 
     void addTo(RouteTable<AccountCall.Handler> table) {
         table.addAudited("POST", "/users/{user}/password-reset", ADMINISTRATOR,
-                now(call -> issue(call.parameter("user"))))
+                now(call -> issue(call.caller(), call.parameter("user"))))
                 .add("POST", "/password-reset", ANYONE, call -> use(call.request()));
     }
 
-    private Response issue(String userId) throws AccountException, SQLException {
+    private Response issue(Caller issuer, String userId) throws AccountException, SQLException {
         User user = store.user(userId);
         if (user == null) {
             throw new AccountException(404, "There is no user '" + userId + "'");
@@ -58,7 +58,8 @@ final class PasswordResets {
         }
         String code = Secrets.secret(Secrets.RESET);
         secrets.remove(Purpose.PASSWORD_RESET, userId);
-        long expires = secrets.add(Purpose.PASSWORD_RESET, code, userId, describe(login));
+        long expires = secrets.add(Purpose.PASSWORD_RESET, code, userId,
+                describe(login, issuer instanceof Caller.LoggedIn ? issuer.actor() : null));
         return Response.json(201, JsonObject.builder().put("code", code).put("expires", expires).putIfPresent("link",
                 options.publicUrl() == null ? null : options.address("/console/") + "#reset=" + code).build());
     }
@@ -68,9 +69,16 @@ final class PasswordResets {
     }
 
     /* Differs after each change of the password, because its hash has a salt. */
-    private static JsonObject describe(Login login) {
+    private static JsonObject describe(Login login, @Nullable String issuer) {
         return JsonObject.builder().putIfPresent("email", login.user().email())
-                .put("password", Secrets.hash(String.valueOf(login.password()))).build();
+                .put("password", Secrets.hash(String.valueOf(login.password()))).putIfPresent("issuer", issuer).build();
+    }
+
+    /* Otherwise an administrator could keep a link to another's account for the time after their own removal. */
+    private boolean isCurrent(JsonObject issued, Login login) throws ProtocolException, SQLException {
+        String issuerId = issued.optionalString("issuer");
+        User issuer = issuerId == null ? null : store.user(issuerId);
+        return describe(login, issuerId).equals(issued) && (issuerId == null || issuer != null && issuer.administrator());
     }
 
     private CompletionStage<Response> use(Request request) throws AccountException, ProtocolException {
@@ -81,7 +89,7 @@ final class PasswordResets {
         return passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
             OneTimeSecrets.Entry issued = secrets.take(Purpose.PASSWORD_RESET, code);
             Login login = issued == null ? null : login(issued.contents().optionalString("email"));
-            if (issued == null || login == null || !describe(login).equals(issued.contents())) {
+            if (issued == null || login == null || !isCurrent(issued.contents(), login)) {
                 throw new AccountException(401, "The link has expired or was used already; ask an administrator for"
                         + " another one");
             }

@@ -134,6 +134,7 @@ final class SqlAccountStore implements AccountStore {
             // Administrators can request tokens for all documents.
             if (!administrator && work.update("UPDATE account_user SET administrator = 0 WHERE id = ?"
                     + " AND administrator = 1", userId) > 0) {
+                DocumentMemberStore.administratorRemoved(work, userId);
                 revocations.revokeUser(work, userId);
                 return true;
             }

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -268,12 +269,25 @@ final class UserRoutes {
         JsonObject body = request.json();
         String email = email(body);
         requireAllowedCookie(request);
-        return verify(request, email, body.string("password"), user -> start(request, user, 200));
+        return verify(request, email, body.string("password"), login -> {
+            Sessions.Started started = opened.start(request, login.user());
+            // A password that was set during the check has ended only the sessions that existed by then.
+            Login current = store.login(email);
+            if (current == null || !Objects.equals(current.password(), login.password())) {
+                store.removeSession(login.user().id(), started.session().id());
+                throw wrongPassword();
+            }
+            return respond(request, login.user(), started, 200);
+        });
+    }
+
+    private static AccountException wrongPassword() {
+        return new AccountException(401, "Wrong email address or password");
     }
 
     @FunctionalInterface
     private interface Verified {
-        Response respond(User user) throws AccountException, ProtocolException, SQLException;
+        Response respond(Login login) throws AccountException, ProtocolException, SQLException;
     }
 
     private CompletionStage<Response> verify(Request request, String email, String password, Verified next)
@@ -283,10 +297,10 @@ final class UserRoutes {
         return passwords.matches(password, login == null ? null : login.password())
                 .thenApply(matches -> Responses.attempt(() -> {
                     if (login == null || !matches) {
-                        throw new AccountException(401, "Wrong email address or password");
+                        throw wrongPassword();
                     }
                     attempt.succeeded();
-                    return next.respond(login.user());
+                    return next.respond(login);
                 }));
     }
 
@@ -297,7 +311,7 @@ final class UserRoutes {
             throw new AccountException(409, "This account has no password");
         }
         String password = Passwords.checked(request.json().string("password"));
-        return verify(request, email, request.json().string("current"), user -> Responses.done())
+        return verify(request, email, request.json().string("current"), login -> Responses.done())
                 .thenCompose(verified -> verified.status() != 200 ? CompletableFuture.completedFuture(verified)
                         : Responses
                                 .attemptLater(() -> passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
@@ -314,9 +328,13 @@ final class UserRoutes {
         }
     }
 
-    /* Starts a session. Its token is either in a cookie, which scripts of the page cannot read, or in the body. */
     private Response start(Request request, User user, int status) throws ProtocolException, SQLException {
-        Sessions.Started started = opened.start(request, user);
+        return respond(request, user, opened.start(request, user), status);
+    }
+
+    /* The token of a session is either in a cookie, which scripts of the page cannot read, or in the body. */
+    private Response respond(Request request, User user, Sessions.Started started, int status)
+            throws ProtocolException {
         JsonObject.Builder body = JsonObject.builder().put("user", json(user)).put("expires",
                 started.session().expires());
         return request.json().optionalBool("cookie", false)

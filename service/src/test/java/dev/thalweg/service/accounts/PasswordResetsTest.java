@@ -8,7 +8,11 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.service.accounts.TestService.Reply;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,39 @@ class PasswordResetsTest {
         ada = service.call("POST", "/login/code", "", "{'code':'" + service.newCode() + "'}").is(200).body()
                 .object("user").string("id");
         assertThat(issue(ADMINISTRATOR).is(409).text("message")).contains("no password");
+    }
+
+    @Test
+    void codesAndInvitationsEndWithTheRightsOfTheirAdministrator() throws Exception {
+        service.tenant("acme");
+        for (String method : List.of("PATCH", "DELETE")) {
+            String name = "Bea" + method;
+            String bea = service.user(name);
+            service.call("PATCH", "/users/" + bea, ADMINISTRATOR, "{'administrator':true}").is(200);
+            String session = service.login(name);
+            use(issue(session).text("code"), PASSWORD).is(200);
+            String code = issue(session).text("code");
+            String invitation = service.call("POST", "/tenants/acme/invitations", session,
+                    "{'role':'member','document':'plan'}").is(201).text("invitation");
+
+            service.call(method, "/users/" + bea, ADMINISTRATOR, "{'administrator':false}").is(200);
+
+            use(code, NEW).is(401);
+            service.call("POST", "/join", service.login("Ada"), "{'invitation':'" + invitation + "'}").is(404);
+        }
+    }
+
+    @Test
+    void aLoginFailsIfThePasswordIsReplacedWhileItIsChecked() throws Exception {
+        try (Connection connection = SqliteAccountStoreTest.sqlite(folder).getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TRIGGER reset BEFORE INSERT ON account_session"
+                    + " BEGIN UPDATE account_user SET password = 'replaced'; END");
+            login(PASSWORD).is(401);
+            try (ResultSet sessions = statement.executeQuery("SELECT id FROM account_session")) {
+                assertThat(sessions.next()).isFalse();
+            }
+        }
     }
 
     @Test
