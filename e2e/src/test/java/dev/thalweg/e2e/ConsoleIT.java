@@ -20,18 +20,24 @@ import dev.thalweg.container.SummaryReport;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.eventgraph.RichText;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SessionTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.auth.TokenSigner;
 import dev.thalweg.service.Main;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -398,6 +404,31 @@ class ConsoleIT {
             click(page, "Remove member");
             assertThat(page.getByText("It is not shared with anyone else.")).isVisible();
             await().atMost(Duration.ofSeconds(60)).until(weir.closed()::isDone);
+        }
+    }
+
+    /* The address of this connection would be resolved to the one that deletes the service document. */
+    @Test
+    void theIdOfAConnectionCannotSelectAnotherRoute() throws Exception {
+        double now = System.currentTimeMillis() / 1000.0;
+        String token = TokenSigner.sign(new TokenClaims("dotted", "tinylicious", List.of("doc:read"),
+                JsonObject.of("id", JsonValue.of("ben")), now, now + 3600), "12345".getBytes(StandardCharsets.UTF_8));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            WebSocket socket = http.newWebSocketBuilder()
+                    .buildAsync(URI.create(address.replace("http", "ws") + "ws?peer_id=.."), new WebSocket.Listener() {})
+                    .get(60, TimeUnit.SECONDS);
+            try {
+                socket.sendText("{\"type\":\"join\",\"kind\":\"text\",\"token\":\"" + token + "\"}", true)
+                        .get(60, TimeUnit.SECONDS);
+                Page page = console("clients");
+                page.getByRole(AriaRole.ROW).filter(new Locator.FilterOptions().setHasText("dotted"))
+                        .getByText("Close…").click();
+                click(page, "Close connection");
+                assertThat(page.getByRole(AriaRole.DIALOG)).containsText("cannot send the name '..'");
+            } finally {
+                socket.abort();
+                http.shutdownNow();
+            }
         }
     }
 

@@ -14,6 +14,9 @@ export const path = (...parts) => parts.map(encodeURIComponent).join("/");
 
 /** Sends a request and returns the JSON of its response. */
 export async function request(method, to, body, signal) {
+  // Browsers resolve such parts even if they are encoded, so a name that a user chose could select another route.
+  const dots = to.split("?")[0].split("/").find((part) => part === "." || part === "..");
+  if (dots) throw new RequestError(400, `A browser cannot send the name '${dots}'`);
   let response;
   try {
     response = await fetch(new URL(to, base), {
