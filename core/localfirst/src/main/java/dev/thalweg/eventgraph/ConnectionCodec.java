@@ -21,8 +21,11 @@ final class ConnectionCodec implements FrameCodec {
     /* These two limit the memory of a table. Signed documents use a new name in each message. */
     private static final int MAX_AGENTS = 128;
     private static final int LONGEST_AGENT = 200;
-    /* Operations and signed entries wrap the values of users. */
-    private static final int MAX_DEPTH = 2 * Nesting.MAX;
+    /*
+     * Operations and signed entries wrap the values of users. They are also stored and sent as JSON, which has at most
+     * twice the depth of a value, and four levels around them.
+     */
+    private static final int MAX_DEPTH = 2 * Nesting.MAX - 4;
     private static final int BUFFER = 64;
     private static final int LARGEST_KEPT_BUFFER = 4096;
     private static final JsonValue INSERT = JsonValue.of("insert");

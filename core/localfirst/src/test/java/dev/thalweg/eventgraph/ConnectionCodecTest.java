@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.sync.SyncJson;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -57,6 +59,24 @@ class ConnectionCodecTest {
         text.delete(1, 2);
         SyncFrame frame = events(document.eventsFrom(0));
         assertThat(receiver.read(sender.write(frame), 3)).isEqualTo(frame);
+    }
+
+    /* Nothing else limits the depth of a signed entry, and a hub must be able to read what it has stored. */
+    @Test
+    void acceptsOnlyOperationsThatCanBeReadAsJson() throws ProtocolException {
+        FrameCodec codec = DocumentKind.SIGNED.frameCodec();
+        List<EventRun> deepest = codec.read(nested(252), 1).runs();
+        JsonObject message = JsonObject.of("events", EventRun.toJson(deepest));
+        assertThat(JsonValue.parse(message.toJson(), SyncJson.LIMITS)).isEqualTo(message);
+        byte[] deeper = nested(253);
+        assertThatThrownBy(() -> codec.read(deeper, 1)).isInstanceOf(ProtocolException.class)
+                .hasMessageContaining("nested");
+    }
+
+    private static byte[] nested(int depth) throws ProtocolException {
+        JsonValue operation = JsonValue.parse("[".repeat(depth) + "]".repeat(depth), SyncJson.LIMITS);
+        return DocumentKind.SIGNED.frameCodec()
+                .write(events(List.of(new EventRun(new EventId("al", 0), List.of(), 1, 1, List.of(operation)))));
     }
 
     @ParameterizedTest
