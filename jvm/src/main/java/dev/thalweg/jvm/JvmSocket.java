@@ -56,7 +56,8 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
 
     @Override
     public boolean carriesBytes() {
-        return true;
+        // A program's factory may have wrapped the listener in one that passes on only text.
+        return listener.acceptsBytes();
     }
 
     @Override

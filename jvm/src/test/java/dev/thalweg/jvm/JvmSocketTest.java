@@ -130,6 +130,15 @@ class JvmSocketTest {
     }
 
     @Test
+    void carriesNoBytesForAListenerThatAcceptsOnlyText() throws IOException {
+        try (EchoServer server = new EchoServer((frame, peer) -> {})) {
+            TextSocket socket = open(server.url());
+            await().until(() -> recorder.events.contains("opened"));
+            assertThat(machine.call(socket::carriesBytes).join()).isFalse();
+        }
+    }
+
+    @Test
     void reportsAnUnreachableServer() throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
