@@ -207,7 +207,10 @@ export interface SessionOptions {
     readonly tokenProvider: TokenProvider;
     /** The tenant that owns the document, by default `tinylicious`. */
     readonly tenant?: string;
-    /** The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`. */
+    /**
+     * The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`.
+     * A socket without the property `binaryType` gets only text, and edits are then sent over HTTP.
+     */
     readonly webSocket?: new (url: string) => object;
 }
 

@@ -3,12 +3,19 @@ package dev.thalweg.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.testkit.process.ProcessCommand;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test programs that release d129ae21 had for its ES modules run unchanged with those of this build. */
+/**
+ * The test programs that release d129ae21 had for its ES modules run unchanged with those of this build, and its client
+ * works with this build's service and client.
+ */
 @Tag("interop")
 class ReleasedProgramsIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
@@ -22,6 +29,21 @@ class ReleasedProgramsIT {
             assertThat(ProcessCommand.of("node", PROGRAMS + "documents.mjs", MODULE, service.address(""), project)
                     .folder(ROOT).run().lines()).containsExactly("open", "edit", "undo", "changes", "presence",
                             "signal", "url", "versions", "close");
+        }
+    }
+
+    @Test
+    void releasedAndCurrentClientsEditOneText(@TempDir Path folder, @TempDir Path released) throws Exception {
+        try (FileSystem archive = FileSystems.newFileSystem(ROOT.resolve("e2e/released/clients/d129ae21.zip"))) {
+            for (String name : List.of("package.json", "thalweg-local.js", "local.js")) {
+                Files.copy(archive.getPath(name), released.resolve(name));
+            }
+        }
+        String project = Samples.install("samples/module").toString();
+        try (ServiceProcess service = ServiceProcess.start(folder)) {
+            assertThat(ProcessCommand.of("node", "e2e/released/together.mjs", "web/target/module", released.toString(),
+                    service.address(""), project).folder(ROOT).run().lines())
+                    .containsExactly("released: text", "current: binary", "text-only socket: text");
         }
     }
 

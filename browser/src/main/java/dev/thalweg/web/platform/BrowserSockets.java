@@ -25,9 +25,13 @@ public final class BrowserSockets implements TextSocket.Factory {
     public TextSocket open(String url, TextSocket.Listener listener) {
         WebSocket socket = create(webSocket, url);
         socket.onOpen(event -> listener.opened());
-        socket.setBinaryType("arraybuffer");
+        // A program's own class may handle only text.
+        boolean carriesBytes = listener.acceptsBytes() && hasBinaryType(socket);
+        if (carriesBytes) {
+            socket.setBinaryType("arraybuffer");
+        }
         socket.onMessage(event -> {
-            if (isText(event)) {
+            if (!carriesBytes || isText(event)) {
                 listener.received(event.getDataAsString());
             } else {
                 listener.receivedBytes(bytes(event).copyToJavaArray());
@@ -36,7 +40,7 @@ public final class BrowserSockets implements TextSocket.Factory {
         // A close event follows. Without this listener, sockets of Node.js would throw the error and end the program.
         socket.onError(event -> {});
         socket.onClose(event -> listener.closed(event.getCode(), event.getReason()));
-        return new Bound(socket);
+        return new Bound(socket, carriesBytes);
     }
 
     /**
@@ -68,6 +72,9 @@ public final class BrowserSockets implements TextSocket.Factory {
     @JSBody(script = "return typeof WebSocket === 'undefined' ? undefined : WebSocket;")
     public static native JSObject own();
 
+    @JSBody(params = "socket", script = "return typeof socket.binaryType === 'string';")
+    private static native boolean hasBinaryType(WebSocket socket);
+
     @JSBody(params = "event", script = "return typeof event.data === 'string';")
     private static native boolean isText(JSObject event);
 
@@ -80,17 +87,12 @@ public final class BrowserSockets implements TextSocket.Factory {
     @JSBody(params = {"webSocket", "url"}, script = "return new webSocket(url);")
     private static native WebSocket create(JSObject webSocket, String url);
 
-    private record Bound(WebSocket socket) implements TextSocket {
+    private record Bound(WebSocket socket, boolean carriesBytes) implements TextSocket {
         @Override
         public void send(String text) {
             if (socket.getReadyState() == OPEN) {
                 socket.send(text);
             }
-        }
-
-        @Override
-        public boolean carriesBytes() {
-            return true;
         }
 
         @Override
