@@ -284,6 +284,19 @@ class SyncSocketTest {
     }
 
     @Test
+    void withoutAWebSocketAnExplicitExchangeUsesHttp() {
+        new Typist("bob").type("weir");
+        service.pass(100);
+        Typist ada = new Typist(new TextDocument("ada"));
+        service.lines.getLast().lost = true;
+        ada.type("lock");
+        ada.session.sync();
+        service.pass(1000);
+        assertThat(ada.session.state()).isEqualTo(SyncSession.State.CONNECTING);
+        assertThat(ada.text.text()).contains("weir", "lock").isEqualTo(new Typist("eve").text.text());
+    }
+
+    @Test
     void afterAMessageWasTooLargeTheSessionUsesHttp() {
         Typist ada = new Typist("ada");
         service.lines.get(0).sendBytes(new byte[Frames.MAX_BYTES + 1]);
