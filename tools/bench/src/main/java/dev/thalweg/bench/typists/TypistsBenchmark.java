@@ -28,7 +28,7 @@ public final class TypistsBenchmark implements Callable<Integer> {
     @Unmatched
     private List<String> options = new ArrayList<>();
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example docs/benchmarks.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example docs/performance.md.")
     private @Nullable Path page;
 
     @Override
