@@ -34,6 +34,7 @@ import dev.thalweg.sync.HttpSyncTransport;
 import dev.thalweg.sync.SignedPeer;
 import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncLimits;
+import dev.thalweg.sync.internal.Relay;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -328,6 +329,11 @@ abstract class SyncApiContract {
         leaving.present("leaves", "margin", 70);
         staying.next("ephemeral_diff", "margin");
 
+        SyncWire.Socket caller = wire.relay("evicted", "caller", token("evicted"));
+        caller.next("peers");
+        SyncWire.Socket called = wire.relay("evicted", "called", token("evicted"));
+        called.next("peers");
+
         boolean connected = evict("evicted");
 
         bob.edit(text -> text.insert(6, " and after"));
@@ -337,12 +343,34 @@ abstract class SyncApiContract {
         awaitOthers(late.presence("place", Codecs.STRING), "title");
         if (connected) {
             staying.next("events", " and after");
+            caller.signal("called", "offer");
+            called.next("signal", "offer");
+            caller.leave();
+            called.next("peer_left", Relay.peerOf("caller"));
             assertThat(wire.join("new", token("evicted")).next("snapshot").toJson()).contains("margin");
             leaving.leave();
             assertThat(staying.next("peer_left", "leaves").number("clock")).isGreaterThanOrEqualTo(70);
         }
         ada.close();
         awaitOthers(late.presence("place", Codecs.STRING));
+    }
+
+    @Test
+    void theRelayIntroducesThePeersOfOneDocumentAndForwardsTheirSignals() throws Exception {
+        SyncWire.Socket ada = wire.relay("relayed", "ada", token("relayed"));
+        ada.next("peers");
+        SyncWire.Socket viewer = wire.relay("relayed", "viewer", token("tinylicious", "12345", "relayed", List.of("doc:read"), 3600));
+        assertThat(viewer.next("peers").object("peers").toJson()).isEqualTo("{\"" + Relay.peerOf("ada") + "\":true}");
+        assertThat(ada.next("peer_joined").get("writes")).isEqualTo(JsonValue.of(false));
+        assertThat(wire.relay("apart", "cy", token("apart")).next("peers").object("peers").size()).isZero();
+        assertThat(wire.relay("relayed", "eve", token("tinylicious", "wrong", "relayed", SyncWire.WRITER, 3600)).closeCode())
+                .isBetween(4400, 4403);
+
+        viewer.signal("ada", "offer");
+        assertThat(ada.next("signal", "offer").string("from")).isEqualTo(Relay.peerOf("viewer"));
+        viewer.signal("ada", "x".repeat(Relay.MAX_MESSAGE));
+        assertThat(viewer.closeCode()).isEqualTo(1009);
+        ada.next("peer_left", Relay.peerOf("viewer"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.TokenSigner;
 import dev.thalweg.sync.SyncJson;
+import dev.thalweg.sync.internal.Relay;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -102,6 +103,12 @@ final class SyncWire implements AutoCloseable {
         return open(query).send("{\"type\":\"join\",\"kind\":\"text\",\"renews\":true,\"token\":\"" + token + "\"}");
     }
 
+    /** Opens a socket and joins the relay of a text, as the peer with a secret. */
+    Socket relay(String document, String secret, String token) throws Exception {
+        return open(Relay.peerOf(secret) + "&tenant=tinylicious&document=" + document)
+                .send("{\"type\":\"join\",\"kind\":\"text\",\"relay\":\"" + secret + "\",\"token\":\"" + token + "\"}");
+    }
+
     @Override
     public void close() {
         sockets.forEach(Socket::abort);
@@ -118,6 +125,11 @@ final class SyncWire implements AutoCloseable {
         Socket send(String message) {
             opened.join().sendText(message, true).exceptionally(closed -> null).join();
             return this;
+        }
+
+        /** Sends data through the relay to the peer with a secret. */
+        void signal(String secret, String data) {
+            send("{\"type\":\"signal\",\"to\":\"" + Relay.peerOf(secret) + "\",\"data\":\"" + data + "\"}");
         }
 
         /** Sets the presence of a peer in the namespace {@code cursors}. */

@@ -48,6 +48,7 @@ class ClusterTest {
                 texts.add(client.openText("notes").get(60, TimeUnit.SECONDS));
             }
             everyoneWrites(texts, "a");
+            RelayProbe.assertSignalsArrive(cluster.nodes.stream().map(node -> node.port).toList(), "notes");
             edit(load, 500);
             load.mark();
             cluster.nodes.get(0).process().kill();

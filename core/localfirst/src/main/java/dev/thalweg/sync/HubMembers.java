@@ -8,6 +8,7 @@ import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.sync.internal.Relay;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ final class HubMembers {
 
     private final HubSettings settings;
     private final Set<HubMember> members = new LinkedHashSet<>();
+    private final Relay relay = new Relay();
     private EphemeralStore presence;
 
     HubMembers(HubSettings settings) {
@@ -34,7 +36,11 @@ final class HubMembers {
     }
 
     int size() {
-        return members.size();
+        return members.size() + relay.size();
+    }
+
+    Relay relay() {
+        return relay;
     }
 
     EphemeralStore presence() {
@@ -111,6 +117,7 @@ final class HubMembers {
 
     /** Ends all subscriptions. */
     void close(Failure why) {
+        relay.close(why);
         for (HubMember member : List.copyOf(members)) {
             member.close(why);
         }

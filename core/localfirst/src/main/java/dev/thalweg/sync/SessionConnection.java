@@ -31,6 +31,7 @@ final class SessionConnection {
     private final Platform platform;
     private final String url;
     private final DocumentKind kind;
+    private final @Nullable String secret;
     private final SessionTokens tokens;
     private final SocketTransport transport;
     private final Session session;
@@ -89,16 +90,20 @@ final class SessionConnection {
         void closed(Failure failure);
     }
 
-    /** @param base the URL of the server, without a slash at the end */
-    SessionConnection(Platform platform, String base, SyncDocument<?> document, SessionTokens tokens,
-            SocketTransport transport, Session session) {
+    /**
+     * @param base the URL of the server, without a slash at the end
+     * @param secret with which a peer joins the relay; null to join the document
+     */
+    SessionConnection(Platform platform, String base, String peer, DocumentKind kind, @Nullable String secret,
+            SessionTokens tokens, SocketTransport transport, Session session) {
         this.platform = platform;
         this.tokens = tokens;
         this.transport = transport;
         this.session = session;
-        kind = document.kind();
+        this.kind = kind;
+        this.secret = secret;
         url = (base.startsWith("http") ? "ws" + base.substring("http".length()) : base) + "/ws?peer_id="
-                + Percent.encode(document.agent());
+                + Percent.encode(peer);
         reconnects = new RetryTimer(platform);
     }
 
@@ -210,6 +215,9 @@ final class SessionConnection {
         @Override
         public JsonObject join(boolean carriesBytes) {
             JsonObject join = HubMessages.renewingJoin(token, kind);
+            if (secret != null) {
+                return join.with("relay", JsonValue.of(secret));
+            }
             if (!carriesBytes || !binary) {
                 return join;
             }

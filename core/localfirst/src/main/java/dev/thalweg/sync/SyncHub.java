@@ -539,7 +539,8 @@ public final class SyncHub implements SyncTransport {
      * @param now milliseconds since 1970
      */
     public HubConnection connect(SocketJoin join, String service, HubConnection.Client client, double now) {
-        return new HubSocket(this, join, service, client, now, false);
+        return join.relay() != null ? members.relay().connect(join, client, now, false)
+                : new HubSocket(this, join, service, client, now, false);
     }
 
     /** Like {@link #connect}, for a client whose WebSocket has outlived an earlier instance of this hub. */

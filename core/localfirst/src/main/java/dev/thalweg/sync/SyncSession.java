@@ -12,6 +12,8 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.RetryPolicy;
+import dev.thalweg.sync.internal.PeerLink;
+import dev.thalweg.sync.internal.Replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -80,6 +82,12 @@ public final class SyncSession<C> {
      */
     public static short closingCode(int status, boolean canRetry) {
         return (short) (!canRetry ? PERMANENT : status == 403 ? READ_ONLY : TOKEN_REJECTED);
+    }
+
+    /** Returns a session with other peers instead of a hub. For Thalweg's own clients. */
+    public static <C> PeerLink withPeers(PeerLink.Settings settings, Replica<C> replica, EphemeralStore presence,
+            Listener<C> listener) {
+        return new PeerSession<>(settings, replica, presence, listener);
     }
 
     /** The state of a session. */
@@ -211,7 +219,8 @@ public final class SyncSession<C> {
                     // Requests the events again that the message may have had.
                     sync();
                 });
-        connection = new SessionConnection(platform, web, document, tokens, transport, new Connected());
+        connection = new SessionConnection(platform, web, document.agent(), document.kind(), null, tokens, transport,
+                new Connected());
         retries = new RetryTimer(platform);
     }
 

@@ -352,7 +352,7 @@ public final class SyncService implements SyncHost {
 
     @Override
     public SyncSubscription connect(DocumentKey key, SocketJoin join, HubConnection.Client client) {
-        if (!join.binary()) {
+        if (!join.binary() && join.relay() == null) {
             return join(key, join.peer(), join.kind(), client);
         }
         LocalSubscription subscription = new LocalSubscription(this, key, client, client::told);

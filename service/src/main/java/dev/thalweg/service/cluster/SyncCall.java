@@ -134,7 +134,7 @@ abstract sealed class SyncCall {
 
         @Override
         void start(NodeLink link) {
-            start(link, join.binary());
+            start(link, join.binary() || join.relay() != null);
         }
 
         /** Subscribes again without binary messages if the owner has rejected them. Returns whether it has. */

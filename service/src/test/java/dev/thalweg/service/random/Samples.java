@@ -8,6 +8,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.sync.HubMessages;
 import dev.thalweg.sync.SyncJson;
+import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.Relay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +138,10 @@ final class Samples {
                 Map.of("ada", new EphemeralEntry(JsonValue.of(4), System.currentTimeMillis(), 1, "ada")));
         Socket sync = new Socket("/ws?peer_id=ada", List.of(HubMessages.join(token, DocumentKind.TEXT).toJson()), "{",
                 List.of(update.toJson(), HubMessages.renewingJoin(token, DocumentKind.TEXT).toJson()), "", "");
+        String peer = Relay.peerOf("secret");
+        Socket relay = new Socket("/ws?peer_id=" + peer,
+                List.of(HubMessages.join(token, DocumentKind.TEXT).with("relay", JsonValue.of("secret")).toJson()), "{",
+                List.of("{\"type\":\"signal\",\"to\":\"" + peer + "\",\"data\":\"{}\"}", HubConnection.PING), "", "");
         String topic = "\"document:" + TENANT + ":" + DOCUMENT + "\"";
         Socket levee = new Socket("/socket/websocket?vsn=2.0.0",
                 List.of("[\"1\",\"1\"," + topic + ",\"phx_join\"," + "{\"token\":\"" + token + "\"}]",
@@ -148,6 +154,6 @@ final class Samples {
                         "[\"1\",\"5\"," + topic + ",\"connect_document\"," + connect + "]",
                         "[\"1\",\"6\"," + topic + ",\"phx_leave\",{}]", "[null,\"7\",\"phoenix\",\"heartbeat\",{}]"),
                 "[null,\"99\",\"phoenix\",\"heartbeat\",{}]", "\"99\"");
-        return List.of(fluid, sync, levee);
+        return List.of(fluid, sync, levee, relay);
     }
 }

@@ -16,9 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param writes whether it may push
  * @param binary whether it uses binary messages; it has a kind then
  * @param pull the body of its first pull, or null if it sends that later
+ * @param relay the secret of a peer that joins the {@link Relay} instead of the document, or null
  */
 public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary,
-        @Nullable JsonObject pull) {
+        @Nullable JsonObject pull, @Nullable String relay) {
+    private static final int LONGEST_SECRET = 64;
+
+    /** Creates a join of the document. */
+    public SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary, @Nullable JsonObject pull) {
+        this(peer, kind, writes, binary, pull, null);
+    }
+
     /**
      * Reads the first message of a client.
      *
@@ -31,19 +39,23 @@ public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean write
         if (binary && kind == null) {
             throw new ProtocolException("a join with binary must have a kind");
         }
+        String relay = join.optionalString("relay");
+        if (relay != null && (kind == null || binary || relay.length() > LONGEST_SECRET || !Relay.peerOf(relay).equals(peer))) {
+            throw new ProtocolException("a join with relay must have a kind, no binary, and the secret of its peer_id");
+        }
         return new SocketJoin(peer, kind == null ? null : DocumentKind.read(kind), writes, binary,
-                binary ? join.optionalObject("pull") : null);
+                binary ? join.optionalObject("pull") : null, relay);
     }
 
     /** Returns a copy for a client that may push or not. */
     public SocketJoin withWrites(boolean allowed) {
-        return new SocketJoin(peer, kind, allowed, binary, pull);
+        return new SocketJoin(peer, kind, allowed, binary, pull, relay);
     }
 
     /** Returns everything except the pull, for a server that loses its memory but keeps its connections. */
     public JsonObject toJson() {
         return JsonObject.builder().put("peer", peer).putIfPresent("kind", kind == null ? null : kind.label())
-                .put("writes", writes).put("binary", binary ? Frames.VERSION : 0).build();
+                .put("writes", writes).put("binary", binary ? Frames.VERSION : 0).putIfPresent("relay", relay).build();
     }
 
     /**

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica of a signed document. It signs the edits of its contents, and verifies what it receives. For its store, the
@@ -221,6 +222,60 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
         })), outcome);
     }
 
+    /** Returns the accepted entries and proofs after the first {@code size} ones. */
+    public List<SignedItem> itemsFrom(int size) {
+        return new ArrayList<>(log.subList(size, log.size()));
+    }
+
+    /**
+     * Verifies and applies the items of another peer, up to the first one that is not accepted.
+     *
+     * @param outcome fails permanently if an item is invalid, and temporarily if one could not be checked
+     */
+    public void receive(List<SignedItem> items, Outcome<Boolean> outcome) {
+        DeviceStore.inTurn(items, (item, next) -> {
+            switch (item) {
+                case SignedEntry entry -> replica.deliver(entry, Outcome.then(next, delivery -> {
+                    accepted(delivery);
+                    Alert alert = delivery.status() == Delivery.Status.REJECTED ? delivery.alerts().get(0) : null;
+                    received(alert == null ? null : new Failure(400, "an entry was rejected: " + alert.detail(),
+                            alert.kind() == Alert.Kind.NOT_VERIFIED || alert.kind() == Alert.Kind.BUFFER_FULL, 0), next);
+                }));
+                case EquivocationProof proof -> deliver(proof, new Outcome<>() {
+                    @Override
+                    public void succeeded(Boolean valid) {
+                        received(valid ? null : Failure.permanent(400, "a proof of equivocation is invalid"), next);
+                    }
+
+                    @Override
+                    public void failed(Failure failure) {
+                        next.failed(Failure.temporary(0, failure.message()));
+                    }
+                });
+            }
+        }, new Outcome<>() {
+            @Override
+            public void succeeded(Boolean done) {
+                outcome.succeeded(done);
+                added.run();
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                outcome.failed(failure);
+                added.run();
+            }
+        });
+    }
+
+    private static void received(@Nullable Failure failure, Outcome<Boolean> next) {
+        if (failure == null) {
+            next.succeeded(true);
+        } else {
+            next.failed(failure);
+        }
+    }
+
     /* The outcome receives false if the item is invalid. */
     private void deliver(SignedItem item, Outcome<Boolean> outcome) {
         switch (item) {
@@ -310,7 +365,8 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
 
     @Override
     public int acknowledged(Link link) {
-        return acknowledged;
+        // Peers confirm items. A hub knows only positions in its own log.
+        return link instanceof PeerLink ? link.acknowledgedEvents() : acknowledged;
     }
 
     @Override

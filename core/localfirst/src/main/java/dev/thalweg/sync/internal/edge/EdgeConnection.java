@@ -113,7 +113,7 @@ public final class EdgeConnection {
             double now = service.timers.now();
             pass(text.length(), hub -> {
                 hub.received(text, now);
-                if (!text.equals(HubConnection.PING)) {
+                if (client.join.relay() == null && !text.equals(HubConnection.PING)) {
                     client.document.presenceChanged();
                 }
             });
@@ -166,6 +166,11 @@ public final class EdgeConnection {
         joined = client;
         client.document.add(this);
         watch(client);
+        if (client.join.relay() != null) {
+            connection = client.document.relay.connect(client.join, output(), service.timers.now(), presence != null);
+            save(JsonObject.EMPTY);
+            return;
+        }
         Outcome<String> failure = new Outcome<>() {
             @Override
             public void succeeded(String unused) {}
@@ -183,8 +188,8 @@ public final class EdgeConnection {
         }));
     }
 
-    private void subscribe(Joined client, SyncHub hub, String id, @Nullable EphemeralState presence) {
-        HubConnection.Client output = new HubConnection.Client() {
+    private HubConnection.Client output() {
+        return new HubConnection.Client() {
             @Override
             public void told(String text) {
                 socket.send(text);
@@ -200,6 +205,10 @@ public final class EdgeConnection {
                 close(HubConnection.closeCode(why), why.message());
             }
         };
+    }
+
+    private void subscribe(Joined client, SyncHub hub, String id, @Nullable EphemeralState presence) {
+        HubConnection.Client output = output();
         double now = service.timers.now();
         if (presence != null) {
             hub.restoreDepartures(presence);

@@ -8,6 +8,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.internal.KeyValueJournal;
 import dev.thalweg.sync.HubSettings;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.Relay;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,6 +23,9 @@ final class EdgeDocument implements SyncRequests.Target {
     private static final double IDLE_MILLIS = 60_000;
     /* Much shorter than the time after which a runtime lets a process hibernate. */
     private static final double SAVE_MILLIS = 250;
+
+    /** Needs no events, so its peers do not load the document. */
+    final Relay relay = new Relay();
 
     private final EdgeService service;
     private final String stream;
