@@ -46,6 +46,7 @@ const sidebar = [
     page("Tables", "data/table"),
     page("Lists", "data/list"),
     page("Signed documents", "data/signed"),
+    page("Peer to peer", "peers"),
   ], false),
   section("Backends", [
     page("Tokens", "tokens"),
@@ -84,6 +85,7 @@ const sidebar = [
     page("SharedTree format", "specifications/tree"),
     page("Presence protocol", "specifications/presence"),
     page("Sync API", "specifications/sync-api"),
+    page("Peer protocol", "specifications/peers"),
     page("File format", "specifications/event-file"),
     page("Key-value journals", "specifications/key-value-journal"),
     page("Schemas", "specifications/schemas"),

@@ -16,13 +16,14 @@ import dev.thalweg.bench.stores.StoresBenchmark;
 import dev.thalweg.bench.structures.StructuresBenchmark;
 import dev.thalweg.bench.text.TextBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
+import dev.thalweg.bench.webrtc.WebRtcBenchmark;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
-    TypistsBenchmark.class, StoresBenchmark.class,
+    TypistsBenchmark.class, StoresBenchmark.class, WebRtcBenchmark.class,
     ServiceBenchmark.class, MicroBenchmarks.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,

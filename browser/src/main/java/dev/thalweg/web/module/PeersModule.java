@@ -1,0 +1,9 @@
+package dev.thalweg.web.module;
+
+import org.teavm.jso.JSExportClasses;
+
+/** Declares the exports of {@code local-peers.js}, the program behind {@code thalweg/peers}. */
+@JSExportClasses({LocalModule.class, JsPeers.class})
+final class PeersModule {
+    private PeersModule() {}
+}

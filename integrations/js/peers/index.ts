@@ -1,0 +1,119 @@
+// Local-first documents that browsers synchronize with each other over WebRTC. The service only introduces them.
+
+import { DocumentFunctions, Peers, TextDocument } from "../local-peers.js";
+import type * as local from "../thalweg-local.js";
+import { dataChannels } from "./webrtc.js";
+
+export {
+    CollaborativeText, Editable, InsecureTokenProvider, List, Session, SignedReplica, SignedText, SigningKey, Table, Tables,
+    TextDocument, TextUndo,
+} from "../local-peers.js";
+
+// This program has its own class of texts; JsDocumentFunctions.java explains why these are not among its methods.
+Object.assign(TextDocument.prototype, {
+    insert(this: TextDocument, position: number, text: string) {
+        return DocumentFunctions.textInsert(this, position, text);
+    },
+    delete(this: TextDocument, position: number, length: number) {
+        DocumentFunctions.textDelete(this, position, length);
+    },
+    encodeFrom(this: TextDocument, events: number) {
+        return DocumentFunctions.textEncodeFrom(this, events);
+    },
+});
+Object.defineProperties(TextDocument.prototype, {
+    events: { configurable: true, get(this: TextDocument) { return DocumentFunctions.textEvents(this); } },
+    length: { configurable: true, get(this: TextDocument) { return DocumentFunctions.textLength(this); } },
+});
+
+export type Topology = "mesh" | "star" | "gossip";
+
+/** The options of `thalweg/local`, whose `url` is that of the service with the relay, and those of the connections. */
+export interface PeerOptions extends local.TextOptions {
+    /** Which peers connect to each other. By default a mesh up to 12 peers, a star up to 24, and else gossip. */
+    readonly topology?: Topology | undefined;
+    /** STUN and TURN servers. By default there are none, so peers in different networks usually communicate through the relay. */
+    readonly iceServers?: readonly IceServer[] | undefined;
+}
+
+/** A STUN or TURN server, as in WebRTC. */
+export interface IceServer {
+    readonly urls: string | string[];
+    readonly username?: string;
+    readonly credential?: string;
+}
+
+export interface SignedPeerOptions extends PeerOptions, local.SignedOptions {}
+
+/** The connections of a peer at one moment. */
+export interface Network {
+    /** The id of this peer, which is new for each opening. */
+    readonly id: string;
+    readonly topology: Topology;
+    /** Whether the relay is connected. Without it, no new connections are made. */
+    readonly relay: boolean;
+    /** The peers that this one exchanges messages with: `direct`ly, or through the relay. */
+    readonly neighbors: readonly { readonly id: string; readonly direct: boolean; readonly readOnly: boolean }[];
+}
+
+/** What all open documents have. */
+export interface Opened<Change> {
+    readonly session: local.Session<Change>;
+    /** Returns the current connections. */
+    readonly network: () => Network;
+}
+
+/** Settles when the stores that are being cleared are. */
+let clearing: Promise<unknown> | undefined;
+
+const noFolders = (): Promise<never> => Promise.reject(new Error("the stores of thalweg/peers need IndexedDB"));
+
+async function open<Contents>(kind: string, name: string, options: PeerOptions): Promise<Contents> {
+    await clearing;
+    return Peers.open(kind, name, options, noFolders, dataChannels(options?.iceServers ?? []));
+}
+
+/** Opens a text. Resolves when it has been fetched from an editor, or the relay says that there is none, or the store has it. */
+export function openText(name: string, options: PeerOptions): Promise<Opened<local.Edit> & { readonly text: TextDocument }> {
+    return open("text", name, options);
+}
+
+/** Like {@link openText}, for tables. */
+export function openTables<Rows extends { [Name in keyof Rows]: object } = Record<string, local.Row>>(
+    name: string,
+    options: PeerOptions,
+): Promise<Opened<local.TableChange> & { readonly tables: local.Tables<Rows> }> {
+    return open("tables", name, options);
+}
+
+/** Like {@link openText}, for a list. */
+export function openList<Element = local.JsonValue>(
+    name: string,
+    options: PeerOptions,
+): Promise<Opened<local.ListChange<Element>> & { readonly list: local.List<Element> }> {
+    return open("list", name, options);
+}
+
+/** Like {@link openText}, for a signed text. A `key` must come from the `SigningKey` of this module. */
+export function openSignedText(
+    name: string,
+    options: SignedPeerOptions,
+): Promise<Opened<local.Edit> & { readonly text: local.SignedText; readonly replica: local.SignedReplica<local.SignedText> }> {
+    return open("signed-text", name, options);
+}
+
+/** Like {@link openSignedText}, for signed tables. */
+export function openSignedTables<Rows extends { [Name in keyof Rows]: object } = Record<string, local.Row>>(
+    name: string,
+    options: SignedPeerOptions,
+): Promise<Opened<local.TableChange> & { readonly tables: local.Tables<Rows>; readonly replica: local.SignedReplica<local.Tables<Rows>> }> {
+    return open("signed-tables", name, options);
+}
+
+/** Deletes all documents of a store, as in `thalweg/local`. */
+export function clearStore(store: string, options?: { readonly force?: boolean | undefined }): Promise<void> {
+    const cleared = Promise.resolve(clearing)
+        .then(() => typeof indexedDB === "undefined" ? noFolders() : DocumentFunctions.clearStore(store, options));
+    clearing = cleared.catch(() => {});
+    return cleared;
+}
