@@ -51,7 +51,7 @@ class AccessTableTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         node = Node.inFolder(folder.resolve("data"));
-        declared = new TreeSet<>(List.of("POLLING " + SocketPath.SOCKET_IO.path()));
+        declared = new TreeSet<>(List.of("POLLING " + SocketPath.SOCKET_IO.path(), "RELAY " + SocketPath.SYNC.path()));
         ServiceRoutes.declared(folder).forEach(route -> declared.add(route.label()));
         Stream.concat(Stream.of(SocketPath.values()).map(SocketPath::path),
                 node.settings.socketEndpoints().keySet().stream()).forEach(path -> declared.add("SOCKET " + path));
@@ -182,7 +182,7 @@ class AccessTableTest {
 
         String attempt(Row row, String caller) throws Exception {
             String[] label = row.label().split(" ", -1);
-            if (label[0].equals("SOCKET") || label[0].equals("POLLING")) {
+            if (List.of("SOCKET", "POLLING", "RELAY").contains(label[0])) {
                 try (Wire wire = Wire.open(node, row.label(), tenant.id, PLAN, token(caller))) {
                     return wire.result();
                 }

@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.sync.internal.Relay;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 final class Wire implements AutoCloseable {
     /** The labels of all protocols. */
     static final List<String> PROTOCOLS = List.of("SOCKET /socket.io/", "POLLING /socket.io/",
-            "SOCKET /socket/websocket", "SOCKET /ws");
+            "SOCKET /socket/websocket", "SOCKET /ws", "RELAY /ws");
 
     private static final String CLOSED = "closed ";
     private static final Pattern CODE = Pattern.compile("\"code\":(\\d+)");
@@ -53,7 +54,8 @@ final class Wire implements AutoCloseable {
             case "POLLING /socket.io/" -> wire.startPolling().socketIo(request);
             case "SOCKET /socket/websocket" -> wire.connect("/socket/websocket?vsn=2.0.0")
                     .phoenix("'document:" + tenant + ":" + document + "'", request);
-            case "SOCKET /ws" -> wire.sync(tenant, document, token);
+            case "SOCKET /ws" -> wire.sync(tenant, document, token, false);
+            case "RELAY /ws" -> wire.sync(tenant, document, token, true);
             default -> throw new AssertionError("Add the protocol of " + protocol + " to this class");
         };
         return wire;
@@ -95,10 +97,11 @@ final class Wire implements AutoCloseable {
         return code.find() ? code.group(1) : response;
     }
 
-    private String sync(String tenant, String document, String token) throws Exception {
-        String peer = "peer" + COUNT.incrementAndGet();
-        connect("/ws?peer_id=" + peer).send("{'type':'join','binary':1,'kind':'text','pull':{'known_peers':{},'kind':'text'},"
-                + "'token':'" + token + "'}");
+    private String sync(String tenant, String document, String token, boolean relay) throws Exception {
+        String secret = "secret" + COUNT.incrementAndGet();
+        String peer = Relay.peerOf(secret);
+        String mode = relay ? "'relay':'" + secret + "'" : "'binary':1,'pull':{'known_peers':{},'kind':'text'}";
+        connect("/ws?peer_id=" + peer).send("{'type':'join','kind':'text'," + mode + ",'token':'" + token + "'}");
         String response = next("welcome");
         if (response.startsWith(CLOSED)) {
             return response.substring(CLOSED.length());
