@@ -47,6 +47,7 @@
     <module>service</module>
     <module>samples</module>
     <module>samples/notes</module>
+    <module>samples/game</module>
     <module>tools/bench</module>
     <module>tools/testkit-tests</module>
     <module>e2e</module>
@@ -908,7 +909,7 @@
            others. -->
       <id>interop</id>
       <properties>
-        <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes</thalweg.web.groups>
+        <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes,game</thalweg.web.groups>
         <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
         <thalweg.phase.docs>prepare-package</thalweg.phase.docs>
         <thalweg.test.groups>processes</thalweg.test.groups>

@@ -59,6 +59,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Run by its scripts. The dependency ensures that it is built first. -->
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-game</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>

@@ -47,6 +47,15 @@ final class SyncProcess implements AutoCloseable {
         return new SyncProcess(ProcessCommand.of(command).environment(Map.of("THALWEG_BUILT", "yes")), port);
     }
 
+    /** Starts the game on the host {@code jvm} or {@code cloudflare}. */
+    static SyncProcess game(String host, Path folder) throws IOException {
+        Samples.install("samples/game");
+        Samples.install("samples/cloudflare");
+        int port = ChildProcess.freePort();
+        return new SyncProcess(ProcessCommand.of(ROOT.resolve("samples/game/run").toString(), "--host", host, "--port",
+                Integer.toString(port), "--data", folder.toString()).environment(Map.of("THALWEG_BUILT", "yes")), port);
+    }
+
     private ChildProcess start() throws IOException {
         ChildProcess started = command.start();
         started.awaitPort(port);

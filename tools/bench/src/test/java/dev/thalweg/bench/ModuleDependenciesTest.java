@@ -45,6 +45,7 @@ class ModuleDependenciesTest {
             Map.entry("server-stub", and("server", "jvm")),
             Map.entry("service", and("server", "jvm", "jvm/journals")),
             Map.entry("samples", and("jvm")),
+            Map.entry("samples/game", and("jvm", "server")),
             Map.entry("samples/notes", and("browser")),
             Map.entry("tools/fakes", Set.of("core/base")),
             Map.entry("tools/testkit", and("tools/fakes")),
