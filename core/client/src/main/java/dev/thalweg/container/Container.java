@@ -374,7 +374,11 @@ public final class Container {
      */
     public List<UnsentEdit> unsentEdits() {
         List<UnsentEdit> edits = new ArrayList<>();
-        submissions.forEach(edit -> edits.add(UnsentEdit.of(edit, "not acknowledged")));
+        submissions.forEach(edit -> {
+            if (!edit.automatic()) {
+                edits.add(UnsentEdit.of(edit, "not acknowledged"));
+            }
+        });
         return edits;
     }
 

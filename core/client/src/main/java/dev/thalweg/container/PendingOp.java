@@ -30,6 +30,12 @@ sealed interface PendingOp {
         return null;
     }
 
+    /** Returns whether it is no edit of the application, which therefore does not receive it if it cannot be sent. */
+    default boolean automatic() {
+        return this instanceof Allocate || this instanceof Edit edit && edit.operation().automatic()
+                || this instanceof Stored stored && stored.operation().automatic;
+    }
+
     /** An operation of a DDS. */
     record Edit(Channel owner, ChannelOperation operation, String text) implements PendingOp {}
 

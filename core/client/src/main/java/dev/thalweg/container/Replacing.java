@@ -150,8 +150,11 @@ final class Replacing implements PendingOp.Owner {
         unsent.add(UnsentEdit.of(edit, reason));
     }
 
-    /* Returns why an edit cannot be sent, an empty text if it is in the document already, or null if it can be sent. */
+    /* Returns why an edit cannot be sent, an empty text if the document does not need it, or null if it can be sent. */
     private @Nullable String refusal(Container container, PendingOp edit, boolean sent) {
+        if (edit.automatic()) {
+            return "";
+        }
         if (recreated) {
             return DELETED;
         }

@@ -200,7 +200,7 @@ final class Replay {
             for (StoredOperation operation : batch.operations) {
                 if (operation.kind == StoredOperation.WITHHELD
                         && !sequenced.contains(StoredOperation.path(operation.envelope()))) {
-                    stopped.copy.addUnsent(List.of(operation.unsent(StoredBatches.NOT_REPEATED)));
+                    stopped.copy.addUnsent(operation, StoredBatches.NOT_REPEATED);
                 }
             }
         }

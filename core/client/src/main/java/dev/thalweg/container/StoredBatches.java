@@ -208,7 +208,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     public void resubmit(PendingOp operation) {
         StoredOperation stored = StoredOperation.of(operation);
         if (sending && stored.kind == StoredOperation.WITHHELD) {
-            copy.addUnsent(List.of(stored.unsent(NOT_REPEATED)));
+            copy.addUnsent(stored, NOT_REPEATED);
             return;
         }
         if (stored.isAllocation()) {
@@ -252,7 +252,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 if (!(operation instanceof PendingOp.Allocate)) {
                     operation.owner().resubmit(operation);
                 }
-                if (operation.owner() instanceof Channel channel && channel.quarantine() != null) {
+                if (operation.owner() instanceof Channel channel && channel.quarantine() != null
+                        && !operation.automatic()) {
                     dropped.add(UnsentEdit.of(operation, "its channel is quarantined: " + channel.quarantine()));
                 }
             })), old.batchId);
@@ -435,7 +436,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 if (acknowledged.size() < envelopes.size() && same(operation, envelopes.get(acknowledged.size()))) {
                     acknowledged.add(operation);
                 } else if (last || acknowledged.size() < envelopes.size()) {
-                    copy.addUnsent(List.of(StoredOperation.of(operation).unsent(NOT_REPEATED)));
+                    copy.addUnsent(StoredOperation.of(operation), NOT_REPEATED);
                 } else {
                     rest.add(operation);
                 }

@@ -435,7 +435,7 @@ public final class StoredContainer {
             // Without a listener they remain pending, and are sent if the document can be opened again.
             List<UnsentEdit> edits = new ArrayList<>();
             container().submissions.forEach(edit -> {
-                if (!StoredOperation.of(edit).isAllocation()) {
+                if (!edit.automatic()) {
                     edits.add(UnsentEdit.of(edit, refused.message()));
                 }
             });

@@ -83,6 +83,13 @@ final class StoredCopy {
         }
     }
 
+    /** Adds an operation that will not be sent, unless it is automatic. */
+    void addUnsent(StoredOperation operation, String reason) {
+        if (!operation.automatic) {
+            addUnsent(List.of(operation.unsent(reason)));
+        }
+    }
+
     /** Adds the later messages of another copy. Returns false if it lacks some, or has another history. */
     boolean catchUp(StoredCopy newer) {
         SequencedMessage own = message(end());
@@ -105,7 +112,7 @@ final class StoredCopy {
         List<UnsentEdit> edits = new ArrayList<>();
         for (StoredBatch batch : batches) {
             for (StoredOperation operation : batch.operations) {
-                if (!operation.isAllocation()) {
+                if (!operation.automatic) {
                     edits.add(operation.unsent("the stored document is damaged; the service may have stored the edit"));
                 }
             }

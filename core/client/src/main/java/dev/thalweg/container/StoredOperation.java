@@ -26,18 +26,26 @@ final class StoredOperation {
     final @Nullable JsonObject metadata;
     /** The content of a blob that may have to be uploaded, in Base64. */
     final @Nullable String bytes;
+    /** See {@link PendingOp#automatic}. */
+    final boolean automatic;
 
     StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes) {
+        this(kind, text, metadata, bytes, false);
+    }
+
+    private StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes,
+            boolean automatic) {
         this.kind = kind;
         this.text = text;
         this.metadata = metadata;
         this.bytes = bytes;
+        this.automatic = automatic || isAllocation();
     }
 
     static StoredOperation of(PendingOp operation) {
         return operation instanceof PendingOp.Stored stored ? stored.operation()
                 : new StoredOperation(isDependent(operation) ? DEPENDENT : REPEATABLE, operation.text(),
-                        operation.metadata(), null);
+                        operation.metadata(), null, operation.automatic());
     }
 
     static boolean isDependent(PendingOp operation) {
@@ -47,7 +55,7 @@ final class StoredOperation {
     static StoredOperation read(JsonValue value) throws ProtocolException {
         JsonObject json = JsonCasts.object(value, "operation");
         return new StoredOperation(json.integer("kind", REPEATABLE, WITHHELD), json.string("contents"),
-                json.optionalObject("metadata"), json.optionalString("bytes"));
+                json.optionalObject("metadata"), json.optionalString("bytes"), json.optionalBool("automatic", false));
     }
 
     void write(JsonWriter writer) {
@@ -58,12 +66,15 @@ final class StoredOperation {
         if (bytes != null) {
             writer.name("bytes").string(bytes);
         }
+        if (automatic) {
+            writer.name("automatic").bool(true);
+        }
         writer.endObject();
     }
 
     /** Returns the operation for a state other than the one in which it was made. */
     StoredOperation withoutState() {
-        return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes) : this;
+        return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic) : this;
     }
 
     /** Returns the envelope, or an empty object if it is invalid. */

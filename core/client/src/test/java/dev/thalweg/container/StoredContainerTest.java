@@ -10,6 +10,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.claims.SharedClaims;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
@@ -444,5 +445,22 @@ class StoredContainerTest {
         first.store();
         first.kill();
         assertThat(device.open(false).container().readOnly()).isTrue();
+    }
+
+    @Test
+    void aSignatureOfAPactIsNoUnsentEdit() {
+        Rig.Peer other = rig.join();
+        first.link.pauseUp(true);
+        get(other.container, PactMap.TYPE).set("rule", JsonValue.of(1));
+        rig.service.advance(100);
+        assertThat(first.container().dirty()).isTrue();
+        assertThat(first.container().unsentEdits()).isEmpty();
+        first.store();
+        first.kill();
+        Program second = device.open(true);
+        List<UnsentEdit> unsent = second.receive();
+        assertThat(atService(PactMap.TYPE).get("rule")).isEqualTo(JsonValue.of(1));
+        assertThat(second.container().dirty()).isFalse();
+        assertThat(unsent).isEmpty();
     }
 }

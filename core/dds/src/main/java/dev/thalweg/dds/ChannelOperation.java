@@ -8,6 +8,14 @@ public interface ChannelOperation {
     JsonValue toJson();
 
     /**
+     * Returns whether the DDS submits the operation by itself, and nothing is lost if it is never sent. Such an operation
+     * is not reported to the application as an unsent edit.
+     */
+    default boolean automatic() {
+        return false;
+    }
+
+    /**
      * Returns whether a client can send the operation again after it had to load a newer state of the document, without
      * the state for which it was made. Operations whose author waits for a result cannot be sent again, because the
      * author has been told that the result is unknown.

@@ -35,6 +35,11 @@ public sealed interface PactOperation extends ChannelOperation {
     /** Signs off a key's proposal. */
     record Accept(String key) implements PactOperation {
         @Override
+        public boolean automatic() {
+            return true;
+        }
+
+        @Override
         public JsonValue toJson() {
             return JsonObject.builder().put("type", "accept").put("key", key).build();
         }
