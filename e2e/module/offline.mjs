@@ -63,6 +63,12 @@ const damaged = await online.open(id, schema, { store: laptop });
 assert.match((await new Promise((failed) => damaged.onStoreFailure(failed))).message, /damaged/);
 assert.equal(damaged.initialObjects.votes.value, 1);
 await damaged.close();
+const homeless = await online.open(id, schema, { store: file });
+assert.match((await new Promise((failed) => homeless.onStoreFailure(failed))).message, /cannot be stored/);
+homeless.initialObjects.notes.insertText(0, "online ");
+await assert.rejects(homeless.stored(), /cannot be stored/);
+await homeless.synced();
+await homeless.close();
 console.log("damaged");
 
 const local = await import(pathToFileURL(join(dirname(resolve(module)), "thalweg-local.js")));

@@ -13,6 +13,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.StoredDocument;
@@ -71,14 +72,27 @@ final class DocumentOpener {
             return ask(outcome -> online
                     .accept(Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
         }
-        return ask(outcome -> inStore(url, () -> folder(store.toAbsolutePath().normalize()), outcome,
-                folder -> StoredContainer.open(folder.store(), url, services, type.schema(), online,
-                        Outcome.then(outcome, stored -> {
-                            SharedDocument<T> document = kept(
-                                    end -> new ContainerDocument<>(platform, stored.container(), stored, type, end));
-                            folder.reportDamage(document::reportStoreFailure);
-                            outcome.succeeded(document);
-                        }))));
+        Path path = store.toAbsolutePath().normalize();
+        return ask(outcome -> afterClearing(() -> StoredContainer.open(storeOrSubstitute(path), url, services,
+                type.schema(), online, Outcome.then(outcome, stored -> {
+                    SharedDocument<T> document = kept(
+                            end -> new ContainerDocument<>(platform, stored.container(), stored, type, end));
+                    TextFolder folder = folders.get(path);
+                    if (folder != null) {
+                        folder.reportDamage(document::reportStoreFailure);
+                    }
+                    outcome.succeeded(document);
+                }))));
+    }
+
+    /* A service document continues online without its store. */
+    private DeviceStore storeOrSubstitute(Path path) {
+        try {
+            return folder(path).store();
+        } catch (IOException e) {
+            return DeviceStore.unusable(path.toString(), platform.platform().ids(),
+                    Failure.permanent(0, String.valueOf(e.getMessage())));
+        }
     }
 
     private void inStore(DocumentUrl url, Storage storage, Outcome<?> outcome, Consumer<TextFolder> task) {

@@ -140,4 +140,19 @@ class DocumentStoreOnDeviceTest {
         board.onUnsentEdit(unsent::add);
         assertThat(unsent).hasSize(3);
     }
+
+    @Test
+    void aStoreThatCannotBeOpenedIsReportedAndTheClientContinuesOnline(@TempDir Path other) throws Exception {
+        Path file = Files.writeString(other.resolve("no-folder"), "");
+        assertThatThrownBy(() -> get(client(refusing(Failure.permanent(403, "no access"))).open("board", Board.TYPE,
+                file))).hasMessageContaining("no access").hasMessageContaining("no-folder");
+        SharedDocument<Board> board = get(online().open("board", Board.TYPE, file));
+        CompletableFuture<ServiceException> reported = new CompletableFuture<>();
+        board.onStoreFailure(reported::complete);
+        assertThat(get(reported)).hasMessageContaining("no-folder");
+        board.edit(now -> now.votes().increment(5));
+        assertFails(board.stored(), 0);
+        get(board.synced());
+        assertThat(get(online().open("board", Board.TYPE)).<Long>read(now -> now.votes().value())).isEqualTo(5);
+    }
 }

@@ -50,17 +50,27 @@ final class JsStore {
                     stored.whenClosed(() -> release.accept(opened::released));
                     outcome.succeeded(opened);
                 }));
+        Outcome<Boolean> withoutStore = new Outcome<>() {
+            @Override
+            public void succeeded(Boolean never) {}
+
+            @Override
+            public void failed(Failure failure) {
+                warn("the store " + name + " cannot be opened: " + failure.message());
+                open.accept(DeviceStore.unusable(name, services.ids(), failure), Runnable::run);
+            }
+        };
         if (TextStore.hasDatabases()) {
-            DatabaseStore.open(name, Outcome.then(outcome, store -> open.accept(store, then -> {
+            DatabaseStore.open(name, Outcome.then(withoutStore, store -> open.accept(store, then -> {
                 store.close();
                 then.run();
             })));
             return;
         }
-        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()), Outcome.then(outcome, file -> {
+        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()), Outcome.then(withoutStore, file -> {
             Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
                     DeviceStore.always(then));
-            FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome),
+            FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), withoutStore),
                     store -> open.accept(store, release)));
         }));
     }
@@ -172,6 +182,9 @@ final class JsStore {
               function() { done(true); },
               function(error) { console.error(error); done(false); });""")
     private static native void deliver(JSObject listener, JSObject edit, Received done);
+
+    @JSBody(params = "message", script = "console.warn(message);")
+    private static native void warn(String message);
 
     @JSBody(params = {"listener", "value"}, script = "listener(value);")
     private static native void call(JSObject listener, JSObject value);

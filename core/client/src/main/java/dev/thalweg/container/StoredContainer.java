@@ -28,6 +28,8 @@ public final class StoredContainer {
     private static final double RETRY_MILLIS = 2_000;
     /** From this size on, a client that always has pending edits reconnects, so that the records can be replaced. */
     private static final double MAX_RECORD_BYTES = 16 << 20;
+    /** While the store fails, messages are replaced by a summary from this number on, because they are in memory. */
+    private static final int MAX_UNWRITTEN_MESSAGES = 10_000;
 
     private final StoredOpening opening;
     private final Timers timers;
@@ -350,6 +352,11 @@ public final class StoredContainer {
     }
 
     private void write(Outcome<Boolean> outcome) {
+        Failure unusable = opening.store.failure();
+        if (unusable != null) {
+            outcome.failed(unusable);
+            return;
+        }
         copy.readOnly = container().connection.readOnly();
         slot.state.address = opening.address;
         slot.write(copy, outcome);
@@ -392,8 +399,9 @@ public final class StoredContainer {
         Container container = container();
         StoredSummary base = copy.base;
         int end = copy.end();
-        if (container.disposed() || fetching || !batches.isBetweenBatches()
-                || base != null && (failing || end == copy.start || !slot.needsSummary(copy, idle))) {
+        boolean due = failing ? copy.messages.size() >= MAX_UNWRITTEN_MESSAGES
+                : end > copy.start && slot.needsSummary(copy, idle);
+        if (container.disposed() || fetching || !batches.isBetweenBatches() || base != null && !due) {
             return;
         }
         if (base != null && !StoredSummaries.canStartAt(copy, end)) {

@@ -198,7 +198,10 @@ final class StoredOpening {
                 @Override
                 public void failed(Failure failure) {
                     own.release();
-                    outcome.failed(failure);
+                    Failure unusable = store.failure();
+                    outcome.failed(unusable == null ? failure : new Failure(failure.code(), failure.message()
+                            + "; the store cannot be opened: " + unusable.message(), failure.retryable(),
+                            failure.retryAfterMillis()));
                 }
             }, container -> outcome.succeeded(new StoredContainer(this, own, taken, copy, container, null)));
             if (restored == null) {

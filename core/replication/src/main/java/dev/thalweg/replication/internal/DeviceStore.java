@@ -8,6 +8,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
+import dev.thalweg.replication.MemoryJournal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,7 @@ public class DeviceStore {
     public final List<Open> open;
 
     private final Set<String> claimed = new HashSet<>();
+    private @Nullable Failure failure;
 
     /** A document that is open. */
     public interface Open {
@@ -73,6 +75,18 @@ public class DeviceStore {
         this.place = place;
         this.ids = ids;
         this.open = open;
+    }
+
+    /** Returns an empty substitute for a store that cannot be opened. Clients must not write to it. */
+    public static DeviceStore unusable(String place, Ids ids, Failure failure) {
+        DeviceStore store = new DeviceStore(new MemoryJournal(), place, ids, new ArrayList<>());
+        store.failure = failure;
+        return store;
+    }
+
+    /** Returns why the store could not be opened, or null if it could. */
+    public final @Nullable Failure failure() {
+        return failure;
     }
 
     /** Returns the key of a document. */
