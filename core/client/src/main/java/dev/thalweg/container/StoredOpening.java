@@ -23,6 +23,7 @@ final class StoredOpening {
     final ContainerSchema schema;
     /** What went wrong with the store, to be reported when the document is open. */
     final List<Failure> failures = new ArrayList<>();
+    private boolean repeated;
 
     StoredOpening(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema) {
         this.store = store;
@@ -218,7 +219,15 @@ final class StoredOpening {
 
                 @Override
                 public void failed(Failure failure) {
-                    stored.whenClosed(() -> outcome.failed(failure));
+                    stored.whenClosed(() -> {
+                        if (stored.container() == restored.container || repeated) {
+                            outcome.failed(failure);
+                        } else {
+                            // The container was replaced while it waited for its objects. The store has the new one.
+                            repeated = true;
+                            open(online, outcome);
+                        }
+                    });
                 }
             });
         };

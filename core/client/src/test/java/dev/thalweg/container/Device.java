@@ -37,9 +37,9 @@ final class Device {
     final Set<String> damaged = new HashSet<>();
     String address = "http://service";
     ChannelTypes types;
+    ContainerSchema schema;
 
     private final Rig rig;
-    private final ContainerSchema schema;
     private final Map<String, Program> claims = new HashMap<>();
 
     Device(Rig rig, ContainerSchema schema) {

@@ -24,6 +24,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DataTypes;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -462,5 +463,36 @@ class StoredContainerTest {
         assertThat(atService(PactMap.TYPE).get("rule")).isEqualTo(JsonValue.of(1));
         assertThat(second.container().dirty()).isFalse();
         assertThat(unsent).isEmpty();
+    }
+
+    @Test
+    void aRightThatWasGivenBackReplacesTheStoredOne() {
+        first.link.cut();
+        counter(first).increment(1);
+        first.container().connection.setReadOnly(true);
+        first.store();
+        first.kill();
+        Program second = device.open(false);
+        assertThat(second.container().readOnly()).isTrue();
+        assertThat(counter(second).value()).isEqualTo(1);
+        second.link.restore();
+        assertThat(atService(SharedCounter.TYPE).value()).isEqualTo(1);
+        second.kill();
+        assertThat(device.open(false).container().readOnly()).isFalse();
+    }
+
+    @Test
+    void withoutAccessAnEditStaysUntilItsListenerHasFinished() {
+        editOfflineAndDie();
+        Program refused = device.open(false);
+        List<Outcome<Boolean>> answers = new ArrayList<>();
+        refused.opened.get().onUnsentEdit((edit, received) -> answers.add(received));
+        refused.link.failNextConnect(Failure.permanent(403, "Access was revoked"));
+        refused.link.restore();
+        rig.service.advance(60_000);
+        assertThat(answers).hasSize(1);
+        refused.kill();
+        assertThat(device.open(true).receive()).hasSize(3);
+        assertThat(atService(SharedCounter.TYPE).value()).isZero();
     }
 }
