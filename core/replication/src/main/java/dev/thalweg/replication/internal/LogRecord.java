@@ -32,7 +32,9 @@ public final class LogRecord {
         JsonObject json = JsonCasts.object(JsonValue.parse(Utf8.decode(Arrays.copyOfRange(bytes, 0, end))), "a record");
         log = json.string("log");
         state = StoredState.read(json);
-        contents = Arrays.copyOfRange(bytes, Math.min(end + 1, bytes.length), bytes.length);
+        // TeaVM copies a range byte by byte, but an array at once.
+        contents = new byte[Math.max(0, bytes.length - end - 1)];
+        System.arraycopy(bytes, bytes.length - contents.length, contents, 0, contents.length);
     }
 
     /** Encodes a record. */
