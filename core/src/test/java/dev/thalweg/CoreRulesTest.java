@@ -59,7 +59,8 @@ class CoreRulesTest {
     @Test
     void structuresDoNotSeeEachOther() {
         SlicesRuleDefinition.slices().matching(ROOT + "dds.(*)..").should().notDependOnEachOther()
-                .ignoreDependency(alwaysTrue(), resideInAnyPackage(ROOT + "dds.sequence.internal", ROOT + "dds.internal"))
+                .ignoreDependency(alwaysTrue(),
+                        resideInAnyPackage(ROOT + "dds.sequence.internal", ROOT + "dds.internal"))
                 .allowEmptyShould(true)
                 .check(CORE);
     }

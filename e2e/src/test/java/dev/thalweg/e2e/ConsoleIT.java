@@ -415,7 +415,8 @@ class ConsoleIT {
                 JsonObject.of("id", JsonValue.of("ben")), now, now + 3600), "12345".getBytes(StandardCharsets.UTF_8));
         try (HttpClient http = HttpClient.newHttpClient()) {
             WebSocket socket = http.newWebSocketBuilder()
-                    .buildAsync(URI.create(address.replace("http", "ws") + "ws?peer_id=.."), new WebSocket.Listener() {})
+                    .buildAsync(URI.create(address.replace("http", "ws") + "ws?peer_id=.."),
+                            new WebSocket.Listener() {})
                     .get(60, TimeUnit.SECONDS);
             try {
                 socket.sendText("{\"type\":\"join\",\"kind\":\"text\",\"token\":\"" + token + "\"}", true)

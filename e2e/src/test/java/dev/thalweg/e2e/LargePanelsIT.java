@@ -21,7 +21,8 @@ class LargePanelsIT {
     void theFrontPageLoadsTheBoardOnRequestAndTheLaterMoveWins() {
         Page page = browser.visit(browser.server().address("/"), new NewContextOptions().setViewportSize(1280, 900));
         browser.demo(page, "#demo [data-rig]").converges();
-        assertThat(page.evaluate("() => performance.getEntriesByType('resource').some(({ name }) => /app.full/.test(name))"))
+        assertThat(page
+                .evaluate("() => performance.getEntriesByType('resource').some(({ name }) => /app.full/.test(name))"))
                 .isEqualTo(false);
         page.locator("#large summary").click();
         DemoPage demo = browser.demo(page, "#large [data-rig]");

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  */
 record MatrixSubject(int seed, RandomGenerator random) implements RunSubject<RandomEdit> {
     private static final List<String> KINDS = List.of("insertRows", "insertRows", "insertCols", "removeRows",
-            "removeCols", "insertCols", "set", "set", "set", "set", "set", "set", "clear", "block", "undo", "undo", "redo");
+            "removeCols", "insertCols", "set", "set", "set", "set", "set", "set", "clear", "block", "undo", "undo",
+            "redo");
 
     @Override
     public ChannelType<?> type() {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
-import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.peers.NpmProject;
+import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.net.URI;
 import java.nio.file.Path;

@@ -117,7 +117,8 @@ abstract class SyncApiContract {
     }
 
     static void awaitText(SharedDocument<RichText> document, String expected) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(document.<String>read(RichText::text)).isEqualTo(expected));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(document.<String>read(RichText::text)).isEqualTo(expected));
     }
 
     static void awaitOthers(PresenceValue<String> presence, String... expected) {
@@ -248,8 +249,10 @@ abstract class SyncApiContract {
     private String writeSigned(String more) throws Exception {
         JvmSigner signer = JvmSigner.generate();
         SignedText signed = new SignedText(SignedReplica.agent(signer));
-        SignedPeer peer = new SignedPeer(new SignedReplica("signed", signer, JvmSignatures.VERIFIER, Hashing.CORE, signed,
-                ByzantineLimits.DEFAULT), new SignedPeer.Listener() {
+        SignedPeer peer = new SignedPeer(
+                new SignedReplica("signed", signer, JvmSignatures.VERIFIER, Hashing.CORE, signed,
+                        ByzantineLimits.DEFAULT),
+                new SignedPeer.Listener() {
                     @Override
                     public void delivered(SignedEntry entry, Delivery delivery) {}
 
@@ -359,11 +362,13 @@ abstract class SyncApiContract {
     void theRelayIntroducesThePeersOfOneDocumentAndForwardsTheirSignals() throws Exception {
         SyncWire.Socket ada = wire.relay("relayed", "ada", token("relayed"));
         ada.next("peers");
-        SyncWire.Socket viewer = wire.relay("relayed", "viewer", token("tinylicious", "12345", "relayed", List.of("doc:read"), 3600));
+        SyncWire.Socket viewer = wire.relay("relayed", "viewer",
+                token("tinylicious", "12345", "relayed", List.of("doc:read"), 3600));
         assertThat(viewer.next("peers").object("peers").toJson()).isEqualTo("{\"" + Relay.peerOf("ada") + "\":true}");
         assertThat(ada.next("peer_joined").get("writes")).isEqualTo(JsonValue.of(false));
         assertThat(wire.relay("apart", "cy", token("apart")).next("peers").object("peers").size()).isZero();
-        assertThat(wire.relay("relayed", "eve", token("tinylicious", "wrong", "relayed", SyncWire.WRITER, 3600)).closeCode())
+        assertThat(wire.relay("relayed", "eve", token("tinylicious", "wrong", "relayed", SyncWire.WRITER, 3600))
+                .closeCode())
                 .isBetween(4400, 4403);
 
         viewer.signal("ada", "offer");

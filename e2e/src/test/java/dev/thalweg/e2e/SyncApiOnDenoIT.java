@@ -36,7 +36,8 @@ class SyncApiOnDenoIT extends EdgeSyncApiContract {
             }
             for (int round = 0; round < 30; round++) {
                 texts.forEach(each -> each.edit(text -> text.insert(0, "" + texts.indexOf(each))));
-                get(CompletableFuture.allOf(texts.stream().map(SharedDocument::synced).toArray(CompletableFuture<?>[]::new)));
+                get(CompletableFuture
+                        .allOf(texts.stream().map(SharedDocument::synced).toArray(CompletableFuture<?>[]::new)));
             }
             List<String> merged = new ArrayList<>();
             for (SharedDocument<RichText> text : texts.subList(0, TEXTS)) {

@@ -51,8 +51,10 @@ record TreeSubject(int seed, RandomGenerator random) implements RunSubject<Rando
             List.of(NOTE, GROUP, TreeType.STRING, TreeType.NUMBER, TreeType.HANDLE));
     private static final TreeType<List<Object>> ITEMS = TreeType.array("run.Items", ITEM);
     private static final List<String> TRANSACTIONS = List.of("transaction", "constrained", "aborted");
-    private static final List<String> KINDS = List.of("insert", "insert", "insert", "insert", "remove", "remove", "move",
-            "move", "move", "move", "text", "link", "vote", "pin", "tag", "transaction", "constrained", "aborted", "undo",
+    private static final List<String> KINDS = List.of("insert", "insert", "insert", "insert", "remove", "remove",
+            "move",
+            "move", "move", "move", "text", "link", "vote", "pin", "tag", "transaction", "constrained", "aborted",
+            "undo",
             "undo", "undo", "redo");
 
     @Override

@@ -178,7 +178,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     }
 
     @Override
-    @Nullable Failure loss() {
+    @Nullable
+    Failure loss() {
         return stored == null ? null : stored.loss();
     }
 
@@ -259,7 +260,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     }
 
     private Failure readOnlyFailure() {
-        return Failure.permanent(FORBIDDEN, "document " + id() + " is read-only now, so its pending edits cannot be sent");
+        return Failure.permanent(FORBIDDEN,
+                "document " + id() + " is read-only now, so its pending edits cannot be sent");
     }
 
     private List<Answer<@Nullable Void>> takeWaiting() {

@@ -220,7 +220,8 @@ final class DocumentOpener {
 
     private DocumentUrl locateLocal(String nameOrUrl) {
         if (settings.service() != null) {
-            throw new IllegalStateException("this client opens no texts, tables or lists, because its service has no URL");
+            throw new IllegalStateException(
+                    "this client opens no texts, tables or lists, because its service has no URL");
         }
         return settings.locate(nameOrUrl);
     }

@@ -152,7 +152,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     @Override
-    @Nullable Failure loss() {
+    @Nullable
+    Failure loss() {
         StoredDocument<?> store = store();
         return store == null ? null : store.loss();
     }

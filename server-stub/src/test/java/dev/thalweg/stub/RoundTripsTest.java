@@ -154,7 +154,8 @@ class RoundTripsTest {
         Platform counted = new Platform(real.timers(), real.ids(), this::socket, this::send);
         return new ContainerServices(
                 new SocketIoServiceFactory(counted, ServiceEndpoint.at(server.address(), "tinylicious"), TOKENS),
-                real.timers(), real.ids(), ChannelTypes.of(SharedMap.TYPE), ContainerOptions.DEFAULT, ContainerServices.WRITER);
+                real.timers(), real.ids(), ChannelTypes.of(SharedMap.TYPE), ContainerOptions.DEFAULT,
+                ContainerServices.WRITER);
     }
 
     private Container open(String id, ContainerSchema schema) throws Exception {

@@ -29,7 +29,8 @@ final class RelayProbe implements WebSocket.Listener {
         id = Relay.peerOf(secret);
         socket = http.newWebSocketBuilder().buildAsync(URI.create("ws://127.0.0.1:" + port + "/ws?peer_id=" + id), this)
                 .get(60, TimeUnit.SECONDS);
-        send(HubMessages.join(new InsecureTokenProvider("12345", "Ada").sign("tinylicious", document), DocumentKind.TEXT)
+        send(HubMessages
+                .join(new InsecureTokenProvider("12345", "Ada").sign("tinylicious", document), DocumentKind.TEXT)
                 .with("relay", JsonValue.of(secret)));
         expect("\"peers\"");
     }
@@ -44,7 +45,8 @@ final class RelayProbe implements WebSocket.Listener {
             }
             for (int i = 0; i < peers.size(); i++) {
                 RelayProbe next = peers.get((i + 1) % peers.size());
-                peers.get(i).send(JsonObject.builder().put("type", "signal").put("to", next.id).put("data", "offer").build());
+                peers.get(i).send(
+                        JsonObject.builder().put("type", "signal").put("to", next.id).put("data", "offer").build());
                 next.expect("\"from\":\"" + peers.get(i).id + "\"");
             }
         } finally {

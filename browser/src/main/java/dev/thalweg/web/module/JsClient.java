@@ -71,7 +71,8 @@ public final class JsClient {
             Container container = Container.create(services, opening.schema.structures());
             opening.initialize(container);
             container.attach(Outcome.then(outcome, id -> opening.open(new DocumentUrl(endpoint(), id), services,
-                    loaded -> loaded.succeeded(container), Outcome.then(TextStore.releasing(container::dispose, outcome),
+                    loaded -> loaded.succeeded(container),
+                    Outcome.then(TextStore.releasing(container::dispose, outcome),
                             outcome::succeeded))));
         }, container -> container, JsContainer::end);
     }
@@ -155,7 +156,8 @@ public final class JsClient {
             if (most < 1 && !Js.missing(limit)) {
                 throw new IllegalArgumentException("limit must be at least 1, was " + most);
             }
-            new SocketIoServiceFactory(platform, endpoint(), tokens).documents(after == null ? "" : after, most, outcome);
+            new SocketIoServiceFactory(platform, endpoint(), tokens).documents(after == null ? "" : after, most,
+                    outcome);
         }, page -> Js.out(page));
     }
 

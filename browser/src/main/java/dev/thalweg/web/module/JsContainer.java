@@ -41,7 +41,8 @@ public final class JsContainer {
     private static final String CHANGED = "changed";
 
     final PendingWrites writes;
-    @Nullable JsStore store;
+    @Nullable
+    JsStore store;
     private final Container container;
     private final Platform platform;
     /* Each data structure has one JavaScript object, so that references can be compared. */
@@ -455,7 +456,8 @@ public final class JsContainer {
 
     @JSExport
     public JSPromise<Object> stored(JSObject options) {
-        return JsPromises.<Boolean>start(options, done -> JsStore.require(store).whenStored(done), done -> Js.undefined());
+        return JsPromises.<Boolean>start(options, done -> JsStore.require(store).whenStored(done),
+                done -> Js.undefined());
     }
 
     @JSExport

@@ -101,7 +101,8 @@ final class JsPeers {
         return new PeerLink.Settings(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
                 url.endpoint().ordererUrl(), new JsTokens(Js.member(options, "tokenProvider")),
                 new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false),
-                (calls, listener) -> open(channels, calls, listener), topology == null ? null : PeerTopology.read(topology));
+                (calls, listener) -> open(channels, calls, listener),
+                topology == null ? null : PeerTopology.read(topology));
     }
 
     private static @Nullable PeerChannel open(Channels channels, boolean calls, PeerChannel.Listener listener) {

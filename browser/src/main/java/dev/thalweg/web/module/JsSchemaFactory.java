@@ -153,11 +153,11 @@ final class JsSchemaFactory {
         return scope == null ? name : scope + "." + name;
     }
 
-    @JSBody(params = {"kind", "types", "options"},
-            script = "return Object.freeze({ kind: kind, allowedTypes: types || null, key: options && options.key });")
+    @JSBody(params = {"kind", "types",
+        "options"}, script = "return Object.freeze({ kind: kind, allowedTypes: types || null, key: options && options.key });")
     private static native JSObject field(String kind, JSObject types, JSObject options);
 
-    @JSBody(params = {"options", "schema"},
-            script = "if (options && options.allowUnknownOptionalFields) schema.allowUnknownOptionalFields = true;")
+    @JSBody(params = {"options",
+        "schema"}, script = "if (options && options.allowUnknownOptionalFields) schema.allowUnknownOptionalFields = true;")
     private static native void copyOptions(JSObject options, JSObject schema);
 }

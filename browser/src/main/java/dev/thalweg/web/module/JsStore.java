@@ -44,7 +44,8 @@ final class JsStore {
     static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
         // The second argument releases the store, and then runs a task.
-        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, url, services,
+        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, url,
+                services,
                 schema, online, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
                     JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
                     stored.whenClosed(() -> release.accept(opened::released));
@@ -67,12 +68,13 @@ final class JsStore {
             })));
             return;
         }
-        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()), Outcome.then(withoutStore, file -> {
-            Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
-                    DeviceStore.always(then));
-            FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), withoutStore),
-                    store -> open.accept(store, release)));
-        }));
+        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()),
+                Outcome.then(withoutStore, file -> {
+                    Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
+                            DeviceStore.always(then));
+                    FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), withoutStore),
+                            store -> open.accept(store, release)));
+                }));
     }
 
     private void released() {
@@ -173,8 +175,8 @@ final class JsStore {
             };""")
     private static native JSObject openFile(JSObject module);
 
-    @JSBody(params = {"module", "store", "options"},
-            script = "return module.then(function(local) { return local.clearStore(store, options); });")
+    @JSBody(params = {"module", "store",
+        "options"}, script = "return module.then(function(local) { return local.clearStore(store, options); });")
     private static native JSObject clearFolder(JSObject module, JSObject store, JSObject options);
 
     @JSBody(params = {"listener", "edit", "done"}, script = """

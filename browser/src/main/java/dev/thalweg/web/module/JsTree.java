@@ -152,8 +152,7 @@ final class JsTree {
         };
     }
 
-    @JSBody(params = "value",
-            script = "return value === null ? 'null' : value && value.type === '__fluid_handle__' ? 'handle' : typeof value;")
+    @JSBody(params = "value", script = "return value === null ? 'null' : value && value.type === '__fluid_handle__' ? 'handle' : typeof value;")
     private static native String leafKind(JSObject value);
 
     @JSBody(params = "run", script = """

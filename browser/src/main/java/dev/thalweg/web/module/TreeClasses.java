@@ -14,7 +14,8 @@ import org.teavm.jso.core.JSNumber;
  */
 final class TreeClasses {
     private static final JSObject ITEM = symbol();
-    private static final JSObject OBJECT = nodePrototype((self, event, listener, c, d) -> self(self).on(event, listener));
+    private static final JSObject OBJECT = nodePrototype(
+            (self, event, listener, c, d) -> self(self).on(event, listener));
     private static final JSObject ARRAY = arrayPrototype();
     private static final JSObject MAP = mapPrototype();
     private static final JSObject TRAPS = traps(self -> self(self).size(), (self, index) -> self(self).get(index),
@@ -161,7 +162,8 @@ final class TreeClasses {
     }
 
     private static JSObject mapPrototype() {
-        JSObject map = readingMap(OBJECT, self -> JSNumber.valueOf(self(self).size()), self -> Js.out(self(self).keys()));
+        JSObject map = readingMap(OBJECT, self -> JSNumber.valueOf(self(self).size()),
+                self -> Js.out(self(self).keys()));
         method(map, "get", (self, key, b, c, d) -> entry(self, key));
         method(map, "has", (self, key, b, c, d) -> JSBoolean.valueOf(!Js.absent(entry(self, key))));
         method(map, "set", (self, key, value, c, d) -> {
@@ -190,7 +192,8 @@ final class TreeClasses {
     @JSBody(params = {"object", "descriptors"}, script = "Object.defineProperties(object, descriptors);")
     private static native void defineAll(JSObject object, JSObject descriptors);
 
-    @JSBody(params = {"read", "write"}, script = """
+    @JSBody(params = {"read",
+        "write"}, script = """
             return { enumerable: true, get: function() { return read(this); }, set: function(v) { write(this, v); } };""")
     private static native JSObject accessor(Getter read, Setter write);
 
@@ -202,8 +205,8 @@ final class TreeClasses {
     private static native JSObject nodeClass(JSObject parent, String kind, String identifier, JSObject info,
             Method construct);
 
-    @JSBody(params = {"schema", "parent"},
-            script = "return typeof schema === 'function' && parent.isPrototypeOf(schema.prototype);")
+    @JSBody(params = {"schema",
+        "parent"}, script = "return typeof schema === 'function' && parent.isPrototypeOf(schema.prototype);")
     private static native boolean inherits(JSObject schema, JSObject parent);
 
     @JSBody(params = "self", script = "return self && self.constructor;")
@@ -212,8 +215,8 @@ final class TreeClasses {
     @JSBody(params = "schema", script = "return new schema({});")
     private static native JSObject newInstance(JSObject schema);
 
-    @JSBody(params = {"self", "traps"},
-            script = "return new Proxy(Object.setPrototypeOf([], Object.getPrototypeOf(self)), traps);")
+    @JSBody(params = {"self",
+        "traps"}, script = "return new Proxy(Object.setPrototypeOf([], Object.getPrototypeOf(self)), traps);")
     private static native JSObject proxy(JSObject self, JSObject traps);
 
     @JSBody(params = "on", script = """

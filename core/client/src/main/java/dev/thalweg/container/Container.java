@@ -55,7 +55,8 @@ public final class Container {
     /** The initial objects that the program uses. */
     ContainerSchema schema;
     /** Null unless the container is kept in a store on the device. */
-    @Nullable StoreHooks store;
+    @Nullable
+    StoreHooks store;
     private final Map<String, Channel> objects = new LinkedHashMap<>();
     private SummaryNode.@Nullable Tree attaching;
     private boolean creating;

@@ -44,7 +44,8 @@ final class History {
         confirm();
     }
 
-    @Nullable SummaryBase base() {
+    @Nullable
+    SummaryBase base() {
         return base;
     }
 

@@ -123,7 +123,8 @@ record OutboundMessage(
         return index == 0 ? Boolean.TRUE : index == size - 1 ? Boolean.FALSE : null;
     }
 
-    private static @Nullable RawJson metadata(@Nullable Boolean batch, @Nullable String batchId, int joined, int grouped,
+    private static @Nullable RawJson metadata(@Nullable Boolean batch, @Nullable String batchId, int joined,
+            int grouped,
             @Nullable JsonObject own) {
         if (batch == null && batchId == null && grouped < 0 && own == null) {
             return null;

@@ -27,7 +27,8 @@ interface StoreHooks {
     boolean acknowledge(MessageDecoder.Content.Envelopes content, OperationContext context);
 
     /** Returns the id of an earlier client that may still be sending pending batches, or null. */
-    @Nullable String predecessor();
+    @Nullable
+    String predecessor();
 
     /** Returns whether the pending batches can be sent. If not, {@link Connection#advanced} is called when they can. */
     boolean prepare();

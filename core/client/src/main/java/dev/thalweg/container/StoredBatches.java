@@ -45,7 +45,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     final Container container;
     /** Receives the messages, the batches and the unsent edits. */
     StoredCopy copy = new StoredCopy();
-    @Nullable Owner owner;
+    @Nullable
+    Owner owner;
     /** The sequence number of the message at which the container has stopped, or 0. */
     int conflictAt;
     /** The batches and operations in that message. */
@@ -374,7 +375,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         List<PendingBatch> due = due(marks);
         int reference = context.referenceSequenceNumber();
         // The positions of a pending operation count those that were acknowledged before it.
-        boolean seen = (context.clientId().equals(acknowledgedBy) ? acknowledgedByOtherAt : acknowledgedAt) <= reference;
+        boolean seen = (context.clientId().equals(acknowledgedBy) ? acknowledgedByOtherAt
+                : acknowledgedAt) <= reference;
         int next = 0;
         for (PendingBatch batch : due) {
             for (PendingOp operation : batch.operations) {

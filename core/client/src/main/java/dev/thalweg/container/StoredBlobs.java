@@ -112,7 +112,8 @@ final class StoredBlobs {
     }
 
     /** Returns an operation with the storage id of its blob, or reports it and returns null if that was refused. */
-    @Nullable StoredOperation uploaded(StoredOperation operation) {
+    @Nullable
+    StoredOperation uploaded(StoredOperation operation) {
         if (operation.bytes == null) {
             return operation;
         }

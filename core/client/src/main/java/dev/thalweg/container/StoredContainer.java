@@ -134,8 +134,9 @@ public final class StoredContainer {
     /** Returns why edits are lost when this closed document ends, or null if the store or the service has them all. */
     public @Nullable Failure loss() {
         return failing && !cleared && copy.hasEdits()
-                ? Failure.permanent(0, "document " + opening.documentId + " was closed with edits that neither the store "
-                        + opening.store.place + " nor the service has")
+                ? Failure.permanent(0,
+                        "document " + opening.documentId + " was closed with edits that neither the store "
+                                + opening.store.place + " nor the service has")
                 : null;
     }
 
@@ -199,7 +200,8 @@ public final class StoredContainer {
             }
             previous.flush();
             SequencedMessage own = copy.message(at);
-            if (own != null && !page.isEmpty() && page.get(0).sequenceNumber() == at && History.same(own, page.get(0))) {
+            if (own != null && !page.isEmpty() && page.get(0).sequenceNumber() == at
+                    && History.same(own, page.get(0))) {
                 copy.messages.addAll(Outbox.part(page, 1, page.size()));
             }
             Replay replay = opening.replay(copy);

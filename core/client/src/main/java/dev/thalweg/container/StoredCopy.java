@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 /* The counters of replacements tell a StoreSlot whether it can append what is new. */
 final class StoredCopy {
     /** The summary, with {@code .protocol}; null if it is damaged or still being fetched. */
-    @Nullable StoredSummary base;
+    @Nullable
+    StoredSummary base;
     /** The sequence number that the summary covers. */
     int start;
     /** The message with that number, or null if the summary is the service's and the message is unknown. */
-    @Nullable SequencedMessage atStart;
+    @Nullable
+    SequencedMessage atStart;
     /** The messages after {@link #start}, without gaps. */
     List<SequencedMessage> messages = new ArrayList<>();
     int baseReplacements;
@@ -44,7 +46,8 @@ final class StoredCopy {
     }
 
     /** Returns a message, or null if this copy does not have it. */
-    @Nullable SequencedMessage message(int sequenceNumber) {
+    @Nullable
+    SequencedMessage message(int sequenceNumber) {
         if (sequenceNumber == start) {
             return atStart;
         }

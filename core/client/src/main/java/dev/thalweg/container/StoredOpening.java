@@ -256,7 +256,8 @@ final class StoredOpening {
     }
 
     /** Builds the container of a copy. If that is impossible, its batches become unsent edits. */
-    @Nullable Replay replay(StoredCopy copy) {
+    @Nullable
+    Replay replay(StoredCopy copy) {
         try {
             return new Replay(services, documentId, schema, copy);
         } catch (ProtocolException e) {

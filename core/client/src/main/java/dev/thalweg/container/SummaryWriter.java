@@ -20,7 +20,8 @@ final class SummaryWriter {
     private static final String DELETED_NODES = "__deletedNodes";
 
     /** The summary that the container was loaded from, if that is not one of the service. */
-    @Nullable SummaryBase loaded;
+    @Nullable
+    SummaryBase loaded;
 
     private final DataStores stores;
     private final DocumentParts parts;

@@ -255,7 +255,8 @@ public abstract class TreeType<T> {
 
     final void requireFits(TreeNode node) {
         if (!names.contains(node.type())) {
-            throw new IllegalStateException("the node has the type " + node.type() + ", but the program expects " + this);
+            throw new IllegalStateException(
+                    "the node has the type " + node.type() + ", but the program expects " + this);
         }
     }
 

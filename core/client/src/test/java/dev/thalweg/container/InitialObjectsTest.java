@@ -111,7 +111,8 @@ class InitialObjectsTest {
     void explainsWhyAnObjectIsNotAdded() {
         rig.create();
         assertThat(failure(ContainerServices.WRITER, SECOND)).isEqualTo(Failure.permanent(422, "document "
-                + rig.documentId + ": there is no initial object likes; it has gauges, sandbags; addMissing adds objects"));
+                + rig.documentId
+                + ": there is no initial object likes; it has gauges, sandbags; addMissing adds objects"));
         assertThat(failure(ContainerServices.READER, SECOND.addMissing())).isEqualTo(Failure.permanent(422, "document "
                 + rig.documentId + " lacks the initial object likes, notes/2, which a read-only client cannot add"));
         assertThat(failure(ContainerServices.WRITER, ContainerSchema.builder().object("likes", SharedCounter.TYPE)

@@ -102,9 +102,10 @@ record MarkedEdit(String name, boolean hasResult, BiConsumer<Container, String> 
 
     private static int resolved(Container document, String mark, String channel) {
         Handle handle = Handle.read(get(document, SharedMap.TYPE).get(mark));
-        return handle != null && document.resolve(new Handle(handle.path() + channel)) instanceof Resolved.Structure found
-                ? occurrences(found.object(), mark)
-                : 0;
+        return handle != null
+                && document.resolve(new Handle(handle.path() + channel)) instanceof Resolved.Structure found
+                        ? occurrences(found.object(), mark)
+                        : 0;
     }
 
     static int occurrences(SharedObject<?, ?> object, String mark) {

@@ -308,7 +308,8 @@ class SharedTreeContainerTest {
     @Test
     void theSizeOfAnOperationDoesNotGrowWithEarlierRemovals() {
         hers.initialize(SCHEMA,
-                new TreeContent.Elements("List", IntStream.range(0, 3000).mapToObj(i -> json("'e" + i + "'")).toList()));
+                new TreeContent.Elements("List",
+                        IntStream.range(0, 3000).mapToObj(i -> json("'e" + i + "'")).toList()));
         List<String> expected = new ArrayList<>(IntStream.range(0, 3000).mapToObj(i -> "'e" + i + "'").toList());
         Random random = new Random(5);
         TreeNode root = root(hers);

@@ -64,7 +64,8 @@ final class HubSocket implements HubConnection {
         final String text;
         final double now;
         /* Decoded only when it is its turn, because that needs much more memory. */
-        @Nullable SyncFrame frame;
+        @Nullable
+        SyncFrame frame;
 
         Message(@Nullable Request request, String text, double now) {
             this.request = request;

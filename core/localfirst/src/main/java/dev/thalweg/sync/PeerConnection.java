@@ -58,7 +58,8 @@ final class PeerConnection implements PeerChannel.Listener {
         void lost(PeerConnection connection);
     }
 
-    PeerConnection(String peer, int number, boolean calls, boolean direct, Replica<?> replica, double now, Owner owner) {
+    PeerConnection(String peer, int number, boolean calls, boolean direct, Replica<?> replica, double now,
+            Owner owner) {
         this.peer = peer;
         this.number = number;
         this.calls = calls;
@@ -162,8 +163,9 @@ final class PeerConnection implements PeerChannel.Listener {
     private byte @Nullable [] assemble(byte[] part) throws ProtocolException {
         int length = part.length - 1;
         if (length < 1 || !(part[0] == 0 && length <= PART || part[0] == 1 && length == PART)) {
-            throw new ProtocolException("a part must be 0 and at most " + PART + " bytes, or 1 and exactly as many, had "
-                    + part.length + " bytes");
+            throw new ProtocolException(
+                    "a part must be 0 and at most " + PART + " bytes, or 1 and exactly as many, had "
+                            + part.length + " bytes");
         }
         partsSize += length;
         if (partsSize > MAX_MESSAGE) {

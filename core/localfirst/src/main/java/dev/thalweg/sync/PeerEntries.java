@@ -63,7 +63,8 @@ final class PeerEntries implements PeerDocument {
     public boolean contains(JsonValue json) throws ProtocolException {
         count();
         JsonObject other = JsonCasts.object(json, "heads");
-        return digests.containsAll(strings(other, "entries")) && equivocators.containsAll(strings(other, "equivocators"));
+        return digests.containsAll(strings(other, "entries"))
+                && equivocators.containsAll(strings(other, "equivocators"));
     }
 
     private static List<String> strings(JsonObject object, String name) throws ProtocolException {

@@ -56,7 +56,8 @@ final class PeerEvents<C> implements PeerDocument {
     public boolean contains(JsonValue heads) throws ProtocolException {
         JsonObject latest = JsonCasts.object(heads, "heads");
         for (int i = 0; i < latest.size(); i++) {
-            if (JsonCasts.integer(latest.value(i), "a sequence number", 0, Integer.MAX_VALUE) >= count(latest.name(i))) {
+            if (JsonCasts.integer(latest.value(i), "a sequence number", 0,
+                    Integer.MAX_VALUE) >= count(latest.name(i))) {
                 return false;
             }
         }

@@ -77,11 +77,15 @@ final class PeerExchange {
         final ArrayDeque<Push> pushes = new ArrayDeque<>();
         int waitingBytes;
         /* The oldest heads that this replica lacks, and the latest ones. */
-        @Nullable Have lacking;
-        @Nullable Have latest;
+        @Nullable
+        Have lacking;
+        @Nullable
+        Have latest;
         int pullAt;
-        @Nullable JsonObject request;
-        @Nullable List<EventRun> answer;
+        @Nullable
+        JsonObject request;
+        @Nullable
+        List<EventRun> answer;
         boolean answered;
         int progressed;
         /* The size of the document in the last heads that were sent; -1 to send them again. */
@@ -175,7 +179,8 @@ final class PeerExchange {
         }
         List<Neighbor> targets = all();
         if (source != null && !document.hasOwnFrom(from)) {
-            targets.removeIf(each -> each.connection.peer.equals(source) || session.connects(source, each.connection.peer));
+            targets.removeIf(
+                    each -> each.connection.peer.equals(source) || session.connects(source, each.connection.peer));
         }
         List<EventRun> runs = targets.isEmpty() || pushed - from > PeerDocument.PAGE_EVENTS ? List.of()
                 : document.eventsFrom(from);

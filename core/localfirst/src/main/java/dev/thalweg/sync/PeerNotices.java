@@ -147,7 +147,8 @@ final class PeerNotices {
         }
         if (source == own) {
             // Another peer has made it up.
-            publish(notice.topic(), aboutNeighbors ? JsonArray.ofStrings(own.neighbors) : presence.own(), notice.version());
+            publish(notice.topic(), aboutNeighbors ? JsonArray.ofStrings(own.neighbors) : presence.own(),
+                    notice.version());
             return;
         }
         if (aboutNeighbors) {
@@ -170,7 +171,8 @@ final class PeerNotices {
 
     private static String requireId(String id) throws ProtocolException {
         if (id.isEmpty() || id.length() > LONGEST_ID) {
-            throw new ProtocolException("the id of a peer must have 1 to " + LONGEST_ID + " characters, was " + id.length());
+            throw new ProtocolException(
+                    "the id of a peer must have 1 to " + LONGEST_ID + " characters, was " + id.length());
         }
         return id;
     }

@@ -113,7 +113,8 @@ final class PeerPresenceView {
         if (value == null && latest(slot, self) == null) {
             writes.remove(slot);
         } else {
-            writes.put(slot, new Write(visible == null ? 0 : Math.min(Integer.MAX_VALUE - 1, visible.clock()) + 1, value));
+            writes.put(slot,
+                    new Write(visible == null ? 0 : Math.min(Integer.MAX_VALUE - 1, visible.clock()) + 1, value));
         }
         // A removal is needed only as long as it hides a value.
         for (Slot other : List.copyOf(writes.keySet())) {
@@ -144,7 +145,8 @@ final class PeerPresenceView {
             EphemeralEntry old = store.get(slot.namespace(), slot.key());
             if (!Objects.equals(value, old == null ? null : old.value())) {
                 put(slot, value);
-                changes.add(new EphemeralChange(slot.namespace(), slot.key(), old, store.get(slot.namespace(), slot.key())));
+                changes.add(new EphemeralChange(slot.namespace(), slot.key(), old,
+                        store.get(slot.namespace(), slot.key())));
             }
         }
         if (!changes.isEmpty()) {

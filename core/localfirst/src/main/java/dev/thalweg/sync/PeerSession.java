@@ -59,7 +59,8 @@ final class PeerSession<C> implements PeerLink {
 
     private record Waiting(int events, int question, Outcome<SyncClient.SyncReport> outcome) {}
 
-    PeerSession(PeerLink.Settings settings, Replica<C> replica, EphemeralStore store, SyncSession.Listener<C> listener) {
+    PeerSession(PeerLink.Settings settings, Replica<C> replica, EphemeralStore store,
+            SyncSession.Listener<C> listener) {
         this.replica = replica;
         this.listener = listener;
         timers = settings.platform().timers();
@@ -169,7 +170,8 @@ final class PeerSession<C> implements PeerLink {
         for (Waiting each : List.copyOf(waiting)) {
             boolean sent = each.events() <= exchange.acknowledged();
             if ((alone || each.question() <= answered) && (sent || !allowsEdits()) && waiting.remove(each)) {
-                guarded(sent ? () -> each.outcome().succeeded(REPORT) : () -> each.outcome().failed(SyncClient.READ_ONLY));
+                guarded(sent ? () -> each.outcome().succeeded(REPORT)
+                        : () -> each.outcome().failed(SyncClient.READ_ONLY));
             }
         }
     }

@@ -176,7 +176,8 @@ final class SocketTransport implements SyncTransport {
         switch (frame.type()) {
             case Frames.EVENTS -> receiver.events(frame.runs());
             case Frames.PULL -> take(Frames.PULL).pulled
-                    .succeeded(JsonCasts.object(frame.head(), "a response").with("events", EventRun.toJson(frame.runs())));
+                    .succeeded(
+                            JsonCasts.object(frame.head(), "a response").with("events", EventRun.toJson(frame.runs())));
             case Frames.STORED -> stored(frame);
             case Frames.FAILED -> failed(Frames.failure(frame), receiver);
             case Frames.RESET -> {

@@ -169,7 +169,8 @@ class PeerSessionTest {
 
     @ParameterizedTest
     @CsvSource({"10, mesh, 9, 9", "13, star, 12, 25", "26, gossip, 6, 156"})
-    void theNumberOfPeersSelectsATopologyInWhichPushesReachAll(int count, String topology, int mostNeighbors, int mostPushes) {
+    void theNumberOfPeersSelectsATopologyInWhichPushesReachAll(int count, String topology, int mostNeighbors,
+            int mostPushes) {
         List<Peer> peers = texts(count);
         network.pass(8_000);
         assertThat(peers.getLast().link.describe().get("topology")).isEqualTo(JsonValue.of(topology));
@@ -276,9 +277,12 @@ class PeerSessionTest {
 
     @Test
     void aPeerThatSendsInvalidDataIsDisconnectedAndTheOthersContinue() throws ProtocolException {
-        List<byte[]> invalid = new ArrayList<>(List.of(new byte[0], new byte[] {7, 1}, new byte[] {1, 1}, new byte[] {0, 1},
-                part(Frames.EVENTS, JsonNull.NULL, DocumentKind.TEXT, List.of(new EventRun(new EventId("x", 0), List.of(),
-                        1, 1, List.of(JsonValue.parse("{\"type\":\"delete\",\"pos\":50,\"len\":1}")))))));
+        List<byte[]> invalid = new ArrayList<>(
+                List.of(new byte[0], new byte[] {7, 1}, new byte[] {1, 1}, new byte[] {0, 1},
+                        part(Frames.EVENTS, JsonNull.NULL, DocumentKind.TEXT,
+                                List.of(new EventRun(new EventId("x", 0), List.of(),
+                                        1, 1,
+                                        List.of(JsonValue.parse("{\"type\":\"delete\",\"pos\":50,\"len\":1}")))))));
         for (int type : new int[] {Frames.PULL, Frames.STORED, PeerConnection.HAVE, PeerConnection.ANSWER,
             PeerConnection.NOTICE}) {
             invalid.add(part(type, JsonValue.of(99), DocumentKind.TEXT, List.of()));
@@ -301,11 +305,13 @@ class PeerSessionTest {
         TextDocument other = new TextDocument("other");
         other.insert(0, "lock");
         List<byte[]> valid = List.of(part(Frames.EVENTS, JsonNull.NULL, DocumentKind.TEXT, other.eventsFrom(0)),
-                part(Frames.PULL, SyncJson.pull(DocumentKind.TEXT, Map.of("agent0", 1), 5), DocumentKind.TEXT, List.of()),
+                part(Frames.PULL, SyncJson.pull(DocumentKind.TEXT, Map.of("agent0", 1), 5), DocumentKind.TEXT,
+                        List.of()),
                 part(PeerConnection.HAVE, JsonValue.parse("{\"heads\":{\"a\":1},\"size\":1,\"answers\":0,\"asks\":1}"),
                         DocumentKind.TEXT, List.of()),
                 part(PeerConnection.NOTICE, JsonValue.parse("{\"peer\":\"p\",\"topic\":\"presence\",\"version\":9,"
-                        + "\"body\":[{\"ns\":\"n\",\"key\":\"k\",\"clock\":0,\"value\":1}]}"), DocumentKind.TEXT, List.of()));
+                        + "\"body\":[{\"ns\":\"n\",\"key\":\"k\",\"clock\":0,\"value\":1}]}"), DocumentKind.TEXT,
+                        List.of()));
         for (int seed = 0; seed < 20 * SEEDS; seed++) {
             network = new SimulatedPeers(seed);
             List<Peer> peers = texts(3);

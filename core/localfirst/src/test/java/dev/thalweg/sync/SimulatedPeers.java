@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedPeers {
     final Random random;
     final List<Peer> peers = new ArrayList<>();
-    @Nullable PeerTopology topology;
+    @Nullable
+    PeerTopology topology;
     /** Whether direct channels can be established, and whether the relay accepts connections. */
     boolean direct = true;
     boolean relayRuns = true;
@@ -200,8 +201,10 @@ final class SimulatedPeers {
 
     private final class Socket implements TextSocket, HubConnection.Client {
         final Peer peer;
-        @Nullable SocketJoin join;
-        @Nullable HubConnection member;
+        @Nullable
+        SocketJoin join;
+        @Nullable
+        HubConnection member;
         private final String id;
         private final TextSocket.Listener listener;
         private final Wire up = new Wire();

@@ -46,7 +46,8 @@ final class SimulatedService {
     boolean heartbeats = true;
     boolean writes = true;
     /** Why binary requests are rejected, or null. */
-    @Nullable Failure refusal;
+    @Nullable
+    Failure refusal;
     /** The number of characters in all requests, responses and messages. */
     long traffic;
     /** Responds to a request in place of the service; {@link #LOST} drops the request, null passes it on. */

@@ -78,10 +78,11 @@ final class RestClient {
 
     private Map<String, String> headers(Authorization authorization, String token, boolean withBody) {
         Map<String, String> headers = new LinkedHashMap<>();
-        headers.put("Authorization", (authorization == Authorization.ACCOUNTS ? "Bearer " : "Basic ") + switch (authorization) {
-            case ORDERER, ACCOUNTS -> token;
-            case STORAGE -> Base64.encode(Utf8.encode(tenant + ":" + token));
-        });
+        headers.put("Authorization",
+                (authorization == Authorization.ACCOUNTS ? "Bearer " : "Basic ") + switch (authorization) {
+                    case ORDERER, ACCOUNTS -> token;
+                    case STORAGE -> Base64.encode(Utf8.encode(tenant + ":" + token));
+                });
         if (withBody) {
             headers.put("Content-Type", "application/json");
         }

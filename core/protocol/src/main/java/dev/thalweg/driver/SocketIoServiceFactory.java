@@ -67,7 +67,8 @@ public final class SocketIoServiceFactory implements ServiceFactory {
      */
     public void documents(String after, int limit, Outcome<JsonObject> outcome) {
         new RestClient(platform.http(), endpoint.tenant(), tokens("")).get(Authorization.ACCOUNTS,
-                endpoint.ordererUrl() + "/api/accounts/tenants/" + Percent.encode(endpoint.tenant()) + "/documents?after="
+                endpoint.ordererUrl() + "/api/accounts/tenants/" + Percent.encode(endpoint.tenant())
+                        + "/documents?after="
                         + Percent.encode(after) + (limit == 0 ? "" : "&limit=" + limit),
                 body -> JsonCasts.object(body.value(), "page"), outcome);
     }

@@ -185,7 +185,8 @@ public final class TreeTypes {
     }
 
     private static IllegalArgumentException unsupported(String type, String where) {
-        return new IllegalArgumentException(type + " cannot be stored in " + where + ": use a record, a sealed interface,"
+        return new IllegalArgumentException(type + " cannot be stored in " + where
+                + ": use a record, a sealed interface,"
                 + " a List, a Map with String keys, an enum, String, double, int, long, boolean, Handle or JsonValue");
     }
 }

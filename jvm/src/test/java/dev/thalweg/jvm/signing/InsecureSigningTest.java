@@ -51,7 +51,8 @@ class InsecureSigningTest {
             for (byte each : message) {
                 hash = (hash ^ (each & 0xff)) * 0x100000001b3L;
             }
-            assertThat(InsecureSigning.HASHING.sha256(message)).isEqualTo(ByteBuffer.allocate(32).putLong(hash).array());
+            assertThat(InsecureSigning.HASHING.sha256(message))
+                    .isEqualTo(ByteBuffer.allocate(32).putLong(hash).array());
         }
     }
 

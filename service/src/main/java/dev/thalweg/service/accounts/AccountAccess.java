@@ -207,6 +207,7 @@ final class AccountAccess {
             throw new AccountException(403, "The role " + own.label() + " cannot change " + before.label()
                     + (next == null ? "" : " to " + next.label()));
         }
-        return new AccountCall(call.request(), call.match(), call.caller(), call.member(), new AccountCall.Other(before));
+        return new AccountCall(call.request(), call.match(), call.caller(), call.member(),
+                new AccountCall.Other(before));
     }
 }

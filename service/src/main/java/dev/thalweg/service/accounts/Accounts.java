@@ -164,7 +164,8 @@ public final class Accounts implements AutoCloseable {
         if (role == null) {
             throw new AccountException(403, "Not a member of this tenant");
         }
-        DocumentTokens.Holder holder = new DocumentTokens.Holder(user.id(), user.name(), caller.session().id(), revision);
+        DocumentTokens.Holder holder = new DocumentTokens.Holder(user.id(), user.name(), caller.session().id(),
+                revision);
         return new IssuedToken(DocumentTokens.sign(tenant, documentId, role == Role.MEMBER ? memberScopes
                 : role.scopes(), holder, clock.getAsLong(), time.toSeconds()), user.id(), user.name());
     }

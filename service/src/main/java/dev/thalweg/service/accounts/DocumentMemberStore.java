@@ -102,7 +102,8 @@ final class DocumentMemberStore {
     private static List<Guest> members(Transaction work, DocumentKey key) throws SQLException {
         return work.list(row -> new Guest(row.getString(1), row.getString(2), SqlAccountStore.role(row.getString(3))),
                 "SELECT u.id, u.name, m.role FROM account_document_member m JOIN account_user u ON u.id = m.user_id"
-                        + OF_DOCUMENT + " ORDER BY u.name, u.id", key.tenantId(), key.documentId());
+                        + OF_DOCUMENT + " ORDER BY u.name, u.id",
+                key.tenantId(), key.documentId());
     }
 
     /** Returns the first documents after an id in which a user was given a role, by id. */
@@ -136,7 +137,8 @@ final class DocumentMemberStore {
         return database.run(work -> work.list(row -> Map.entry(row.getString(1), row.getString(2)),
                 "SELECT id, name FROM account_tenant WHERE deleted IS NULL AND id IN (SELECT tenant_id"
                         + " FROM account_document_member WHERE user_id = ?) AND id NOT IN (SELECT tenant_id"
-                        + " FROM account_member WHERE user_id = ?) ORDER BY id", userId, userId));
+                        + " FROM account_member WHERE user_id = ?) ORDER BY id",
+                userId, userId));
     }
 
     /**
@@ -200,7 +202,8 @@ final class DocumentMemberStore {
             work.update("DELETE FROM account_document_member WHERE user_id = ? AND tenant_id = ?", userId, tenantId);
         }
         if (role == null || role == Role.VIEWER) {
-            work.update("DELETE FROM account_document_invitation WHERE tenant_id = ? AND inviter = ?", tenantId, userId);
+            work.update("DELETE FROM account_document_invitation WHERE tenant_id = ? AND inviter = ?", tenantId,
+                    userId);
         }
     }
 

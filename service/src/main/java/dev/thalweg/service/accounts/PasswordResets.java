@@ -78,7 +78,8 @@ final class PasswordResets {
     private boolean isCurrent(JsonObject issued, Login login) throws ProtocolException, SQLException {
         String issuerId = issued.optionalString("issuer");
         User issuer = issuerId == null ? null : store.user(issuerId);
-        return describe(login, issuerId).equals(issued) && (issuerId == null || issuer != null && issuer.administrator());
+        return describe(login, issuerId).equals(issued)
+                && (issuerId == null || issuer != null && issuer.administrator());
     }
 
     private CompletionStage<Response> use(Request request) throws AccountException, ProtocolException {

@@ -59,7 +59,8 @@ final class RevocationStore {
     private long next(Transaction work) throws SQLException {
         return work.list(row -> row.getLong(1), "INSERT INTO account_revision AS r (name, revision) VALUES (?, ?)"
                 + " ON CONFLICT (name) DO UPDATE SET revision = CASE WHEN r.revision < excluded.revision"
-                + " THEN excluded.revision ELSE r.revision + 1 END RETURNING revision", ACCESS, clock.getAsLong()).get(0);
+                + " THEN excluded.revision ELSE r.revision + 1 END RETURNING revision", ACCESS, clock.getAsLong())
+                .get(0);
     }
 
     /** Records that keys or tenants were added or removed. */
@@ -119,7 +120,8 @@ final class RevocationStore {
         return database.run(work -> work.list(row -> new Revocation(
                 new Target(row.getString(1), row.getString(2), row.getString(3), row.getString(4)),
                 cause(row.getString(5)), row.getLong(6), row.getLong(7)), "SELECT user_id, tenant_id, document_id,"
-                        + " session_id, cause, revoked, revision FROM account_revocation WHERE revision > ?", revision));
+                        + " session_id, cause, revoked, revision FROM account_revocation WHERE revision > ?",
+                revision));
     }
 
     /* A cause of a later release counts as the strictest one. */
@@ -129,8 +131,9 @@ final class RevocationStore {
 
     /** Deletes the revocations of sessions, and the nodes, that ended before a time. */
     void forget(long before) throws SQLException {
-        database.run(work -> work.update("DELETE FROM account_revocation WHERE session_id <> '' AND revoked < ?", before)
-                + work.update("DELETE FROM account_node WHERE seen < ?", before));
+        database.run(
+                work -> work.update("DELETE FROM account_revocation WHERE session_id <> '' AND revoked < ?", before)
+                        + work.update("DELETE FROM account_node WHERE seen < ?", before));
     }
 
     // ---- nodes

@@ -287,7 +287,8 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public boolean removeTenant(String id, long now) throws SQLException {
         return changeKeys(work -> {
-            int removed = work.update("UPDATE account_tenant SET deleted = ? WHERE id = ? AND deleted IS NULL", now, id);
+            int removed = work.update("UPDATE account_tenant SET deleted = ? WHERE id = ? AND deleted IS NULL", now,
+                    id);
             if (removed > 0) {
                 work.update("DELETE FROM account_document WHERE tenant_id = ?", id);
                 work.update("DELETE FROM account_member WHERE tenant_id = ?", id);

@@ -184,7 +184,8 @@ final class UserRoutes {
 
     private Response me(User user) throws SQLException {
         List<JsonValue> hosts = documents.hosts(user.id()).stream().<JsonValue>map(
-                tenant -> JsonObject.builder().put("id", tenant.getKey()).put("name", tenant.getValue()).build()).toList();
+                tenant -> JsonObject.builder().put("id", tenant.getKey()).put("name", tenant.getValue()).build())
+                .toList();
         return Responses.ok(JsonObject.builder().put("user", json(user))
                 .put("tenants", new JsonArray(store.memberships(user.id()).stream().map(UserRoutes::tenant).toList()))
                 .put("guestOf", new JsonArray(hosts)));

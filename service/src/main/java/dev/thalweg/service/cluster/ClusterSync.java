@@ -266,7 +266,8 @@ final class ClusterSync implements SyncHost {
         SocketJoin join;
         try {
             join = label != null && label.startsWith("{") ? SocketJoin.of(JsonValue.parse(label))
-                    : new SocketJoin(joined.peer(), label == null ? null : DocumentKind.read(label), false, false, null);
+                    : new SocketJoin(joined.peer(), label == null ? null : DocumentKind.read(label), false, false,
+                            null);
         } catch (ProtocolException e) {
             link.send(new SyncMessage.Failed(joined.call(), Failure.permanent(400, String.valueOf(e.getMessage()))));
             return;

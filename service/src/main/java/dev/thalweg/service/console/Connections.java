@@ -60,7 +60,8 @@ final class Connections {
      */
     JsonObject ofTenants(@Nullable Collection<String> tenants) throws SQLException, ProtocolException {
         return list(
-                tenants == null ? JsonObject.EMPTY : JsonObject.of("tenants", JsonArray.ofStrings(List.copyOf(tenants))));
+                tenants == null ? JsonObject.EMPTY
+                        : JsonObject.of("tenants", JsonArray.ofStrings(List.copyOf(tenants))));
     }
 
     /** Does the same for one document. */

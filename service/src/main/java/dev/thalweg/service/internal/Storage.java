@@ -113,8 +113,9 @@ public final class Storage implements AutoCloseable {
     private static void indexNames(DataSource source) {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             if (!AccountTables.exists(connection, "thalweg_stream_order")) {
-                statement.execute("DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
-                        + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
+                statement.execute(
+                        "DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
+                                + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
             }
         } catch (SQLException e) {
             System.getLogger(Storage.class.getName()).log(System.Logger.Level.WARNING,

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tries every route and socket of a service as each kind of caller, and compares the results with a written table. */
 @Tag("processes")
 class AccessTableTest {
-    private static final List<String> CALLERS = List.of("anonymous", "foreign", "elsewhere", "revoked", "guest", "viewer",
+    private static final List<String> CALLERS = List.of("anonymous", "foreign", "elsewhere", "revoked", "guest",
+            "viewer",
             "member", "creator", "admin", "owner", "key");
     private static final String PLAN = "plan";
     /* Requests below these paths carry a document token, the others a session. */
@@ -227,8 +228,9 @@ class AccessTableTest {
                 case "url" -> node.uri("/health").toString();
                 case "webhook" -> node.send("POST", tenant.path + "/webhooks", Node.KEY, filled("{'url':'{url}'}"))
                         .is(201).string("id");
-                case "event" -> node.send("POST", filled(tenant.path + "/webhooks/{webhook}/test"), Node.KEY, "").is(202)
-                        .string("id");
+                case "event" ->
+                        node.send("POST", filled(tenant.path + "/webhooks/{webhook}/test"), Node.KEY, "").is(202)
+                                .string("id");
                 case "file" -> "console.js";
                 case "slot" -> "2";
                 default -> "unknown";

@@ -79,7 +79,8 @@ class DocumentMembersTest {
     void aGuestEditsBothKindsUntilTheRoleChanges() throws Exception {
         User creator = tenant.member("member");
         User guest = tenant.user();
-        try (ThalwegClient own = tenant.client(creator.session()); ThalwegClient client = tenant.client(guest.session())) {
+        try (ThalwegClient own = tenant.client(creator.session());
+                ThalwegClient client = tenant.client(guest.session())) {
             SharedDocument<SharedMap> original = get(own.open("plan"));
             get(own.openText("notes"));
             tenant.share(creator.session(), "plan", guest, "member").is(200);
@@ -114,7 +115,8 @@ class DocumentMembersTest {
         invite(tenant.member("member"), "plan", "viewer").is(403);
         invite(creator, "plan", "admin").is(400);
         String invitation = invite(creator, "plan", "viewer").is(201).string("invitation");
-        assertThat(node.send("GET", tenant.path + "/invitations", Node.KEY, "").text()).contains("\"document\":\"plan\"");
+        assertThat(node.send("GET", tenant.path + "/invitations", Node.KEY, "").text())
+                .contains("\"document\":\"plan\"");
 
         User guest = tenant.user();
         JsonObject account = join(guest, invitation).is(200).json();
@@ -125,7 +127,8 @@ class DocumentMembersTest {
         tenant.requestToken(guest.session(), "budget").is(403);
         join(tenant.user(), invitation).is(404);
         String registered = node.send("POST", "/api/accounts/register", "", "{'email':'new@example.org','password':"
-                + "'correct horse','invitation':'" + invite(creator, "plan", "member").string("invitation") + "'}").is(201)
+                + "'correct horse','invitation':'" + invite(creator, "plan", "member").string("invitation") + "'}")
+                .is(201)
                 .string("session");
         assertThat(tenant.requestToken(registered, "plan").is(200).string("role")).isEqualTo("member");
     }
@@ -258,7 +261,8 @@ class DocumentMembersTest {
             do {
                 DocumentPage page = get(client.documents(after, 2));
                 pages.add(page.documents().stream().map(each -> each.id() + ":" + each.role() + ":"
-                        + (each.service() ? "S" : "") + (each.localFirst() ? "L" : "")).collect(Collectors.joining(" ")));
+                        + (each.service() ? "S" : "") + (each.localFirst() ? "L" : ""))
+                        .collect(Collectors.joining(" ")));
                 after = page.next();
             } while (after != null);
         }

@@ -34,7 +34,8 @@ final class Tenant {
     /** Adds a user who is no member. */
     User user() throws SQLException {
         String user = "user" + COUNT.incrementAndGet();
-        node.tables.run(work -> work.update("INSERT INTO account_user (id, name, created) VALUES (?, ?, 1)", user, user));
+        node.tables
+                .run(work -> work.update("INSERT INTO account_user (id, name, created) VALUES (?, ?, 1)", user, user));
         return login(user);
     }
 
@@ -42,15 +43,17 @@ final class Tenant {
     User login(String user) throws SQLException {
         String session = "session" + COUNT.incrementAndGet();
         node.tables.run(work -> work.update("INSERT INTO account_session (hash, id, user_id, client, created, expires)"
-                + " VALUES (?, ?, ?, '', 1, ?)", Secrets.hash(session), session, user, System.currentTimeMillis() + 86_400_000));
+                + " VALUES (?, ?, ?, '', 1, ?)", Secrets.hash(session), session, user,
+                System.currentTimeMillis() + 86_400_000));
         return new User(user, session);
     }
 
     /** Adds a member of the tenant. */
     User member(String role) throws SQLException {
         User user = user();
-        node.tables.run(work -> work.update("INSERT INTO account_member (tenant_id, user_id, role) VALUES (?, ?, ?)", id,
-                user.id(), role));
+        node.tables
+                .run(work -> work.update("INSERT INTO account_member (tenant_id, user_id, role) VALUES (?, ?, ?)", id,
+                        user.id(), role));
         return user;
     }
 

@@ -168,7 +168,8 @@ final class Wire implements AutoCloseable {
     private Wire startPolling() throws Exception {
         String path = "/socket.io/?EIO=4&transport=polling";
         polled = path + "&sid="
-                + ((JsonObject) JsonValue.parse(node.send("GET", path, "", "").is(200).text().substring(1))).string("sid");
+                + ((JsonObject) JsonValue.parse(node.send("GET", path, "", "").is(200).text().substring(1)))
+                        .string("sid");
         poll();
         return this;
     }

@@ -112,7 +112,8 @@ class ClientRightsTest {
         }
 
         makeBob("member");
-        await(() -> adasBoard.<Boolean>read(map -> map.has("title")) && adasNotes.read(RichText::text).equals("Bob's."));
+        await(() -> adasBoard.<Boolean>read(map -> map.has("title"))
+                && adasNotes.read(RichText::text).equals("Bob's."));
         await(() -> changes.size() == 4);
         assertThat(changes).containsExactly(true, true, false, false);
     }

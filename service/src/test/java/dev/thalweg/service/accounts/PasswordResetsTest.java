@@ -30,7 +30,8 @@ class PasswordResetsTest {
 
     @BeforeEach
     void start() throws Exception {
-        service = new TestService(folder, AccountOptions.DEFAULT.withProxies(URI.create("https://example.org/docs"), 0));
+        service = new TestService(folder,
+                AccountOptions.DEFAULT.withProxies(URI.create("https://example.org/docs"), 0));
         ada = service.user("Ada");
     }
 

@@ -80,7 +80,8 @@ class ConnectionsTest {
                         first.string("id"))).isInstanceOfSatisfying(AccountException.class,
                                 e -> assertThat(e.status()).isEqualTo(404));
                 here.close(document, first.string("id"));
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(clients(document)).hasSize(1).doesNotContain(first));
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(clients(document)).hasSize(1).doesNotContain(first));
             }
             plan.edit(map -> map.set("second", JsonValue.of(2)));
             notes.edit(text -> text.insert(0, "again"));

@@ -28,7 +28,8 @@ class FluidCorporaTest {
         });
         assertThat(differences).isEmpty();
         assertThat(tally.scripts()).isEqualTo(tally.holding())
-                .isEqualTo(structure.equals("sharedStringObliterate") ? 149 : structure.equals("sharedTree") ? 299 : 150);
+                .isEqualTo(
+                        structure.equals("sharedStringObliterate") ? 149 : structure.equals("sharedTree") ? 299 : 150);
         System.out.println(structure + ": " + tally.holding() + " of " + tally.scripts() + " scripts hold");
         Evidence.record(FluidCorporaTest.class,
                 "Scripts recorded from Fluid's own packages that run identically here", structure,

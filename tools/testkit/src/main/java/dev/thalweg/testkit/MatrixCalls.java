@@ -99,7 +99,8 @@ final class MatrixCalls {
             matrix.setCell((int) Fields.number(operation, "row"), (int) Fields.number(operation, "col"),
                     ((JsonObject) operation).get("value"));
         } else if (Fields.number(operation, "type") == 0) {
-            edit(matrix, target.equals("rows"), true, start, (int) Fields.number(Fields.array(operation, "seg").get(0)));
+            edit(matrix, target.equals("rows"), true, start,
+                    (int) Fields.number(Fields.array(operation, "seg").get(0)));
         } else {
             edit(matrix, target.equals("rows"), false, start, (int) Fields.number(operation, "pos2") - start);
         }

@@ -163,36 +163,36 @@ final class DocumentLoader {
         open(services, replica, store,
                 loaded -> Container.load(services, model.documentId(), schema(Panels.common()), loaded),
                 new Outcome<>() {
-            @Override
-            public void succeeded(Container container) {
-                if (stopped) {
-                    container.dispose();
-                    return;
-                }
-                model.log().atLeast(container.sequenceNumber());
-                adopt(replica, container);
-                model.changed();
-                if (!available) {
-                    available(at);
-                }
-            }
+                    @Override
+                    public void succeeded(Container container) {
+                        if (stopped) {
+                            container.dispose();
+                            return;
+                        }
+                        model.log().atLeast(container.sequenceNumber());
+                        adopt(replica, container);
+                        model.changed();
+                        if (!available) {
+                            available(at);
+                        }
+                    }
 
-            @Override
-            public void failed(Failure failure) {
-                if (stopped) {
-                    return;
-                }
-                if (failure.code() != NOT_FOUND || exists) {
-                    model.showMessage(replica.name() + " could not load the document: " + failure.message());
-                } else if (available) {
-                    load(at, replica);
-                } else if (replica == model.replicas().get(0)) {
-                    create(at, model.documentId());
-                } else {
-                    waiting.add(replica);
-                }
-            }
-        });
+                    @Override
+                    public void failed(Failure failure) {
+                        if (stopped) {
+                            return;
+                        }
+                        if (failure.code() != NOT_FOUND || exists) {
+                            model.showMessage(replica.name() + " could not load the document: " + failure.message());
+                        } else if (available) {
+                            load(at, replica);
+                        } else if (replica == model.replicas().get(0)) {
+                            create(at, model.documentId());
+                        } else {
+                            waiting.add(replica);
+                        }
+                    }
+                });
     }
 
     /** Returns the services for a client that is not shown in the demo. */

@@ -30,9 +30,11 @@ final class Replica {
     private final Participants participants;
     private @Nullable Container container;
     /** What stands for the client's disk. */
-    @Nullable DeviceStore store;
+    @Nullable
+    DeviceStore store;
     /** Keeps the container in that store; null until the document exists at a service. */
-    @Nullable StoredContainer stored;
+    @Nullable
+    StoredContainer stored;
     private List<BoundPanel<?>> boundPanels = List.of();
     private String digest = "";
     private boolean wasConnected;

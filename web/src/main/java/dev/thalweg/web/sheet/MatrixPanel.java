@@ -156,7 +156,8 @@ final class MatrixPanel implements Panel<SharedMatrix> {
         }
         String line = Texts.word(operation, "target").equals("rows") ? "row" : "column";
         return !operation.has("pos1") ? "insert or remove " + line + "s"
-                : (operation.has("seg") ? "insert at " : "remove from ") + line + " " + Texts.integer(operation, "pos1");
+                : (operation.has("seg") ? "insert at " : "remove from ") + line + " "
+                        + Texts.integer(operation, "pos1");
     }
 
     @Override

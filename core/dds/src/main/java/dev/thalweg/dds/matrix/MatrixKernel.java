@@ -126,7 +126,8 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent> {
         Axis axis = operation.axis;
         Write write = operation.write;
         if (axis != null && own) {
-            operation.stamps.forEach(stamp -> axis.sequence.acknowledge(stamp, clientId, seen, context.sequenceNumber()));
+            operation.stamps
+                    .forEach(stamp -> axis.sequence.acknowledge(stamp, clientId, seen, context.sequenceNumber()));
         } else if (axis != null) {
             for (SequenceEdit edit : operation.edits) {
                 axis.count(edit);

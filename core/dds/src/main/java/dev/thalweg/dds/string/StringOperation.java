@@ -25,7 +25,8 @@ public final class StringOperation implements ChannelOperation {
     List<Stamp> stamps = List.of();
     int reference;
     /** The JSON of a restored operation until it is resubmitted. */
-    @Nullable JsonValue stored;
+    @Nullable
+    JsonValue stored;
     /** Whether an empty group is sent for now; see {@link SharedString#send}. */
     boolean deferred;
     /** Whether it has passed the checks of the container. */

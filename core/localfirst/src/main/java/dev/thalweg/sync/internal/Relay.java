@@ -139,7 +139,8 @@ public final class Relay {
                 close(Failure.permanent(413,
                         "a message must have at most " + MAX_MESSAGE + " characters, was " + text.length()));
             } else if (allowance < 0) {
-                close(Failure.temporary(429, "too many signals: the limit is " + PER_SECOND + " characters per second"));
+                close(Failure.temporary(429,
+                        "too many signals: the limit is " + PER_SECOND + " characters per second"));
             } else if (text.equals(PING)) {
                 client.told(PONG);
             } else {

@@ -23,7 +23,8 @@ public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean write
     private static final int LONGEST_SECRET = 64;
 
     /** Creates a join of the document. */
-    public SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary, @Nullable JsonObject pull) {
+    public SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary,
+            @Nullable JsonObject pull) {
         this(peer, kind, writes, binary, pull, null);
     }
 
@@ -40,7 +41,8 @@ public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean write
             throw new ProtocolException("a join with binary must have a kind");
         }
         String relay = join.optionalString("relay");
-        if (relay != null && (kind == null || binary || relay.length() > LONGEST_SECRET || !Relay.peerOf(relay).equals(peer))) {
+        if (relay != null
+                && (kind == null || binary || relay.length() > LONGEST_SECRET || !Relay.peerOf(relay).equals(peer))) {
             throw new ProtocolException("a join with relay must have a kind, no binary, and the secret of its peer_id");
         }
         return new SocketJoin(peer, kind == null ? null : DocumentKind.read(kind), writes, binary,

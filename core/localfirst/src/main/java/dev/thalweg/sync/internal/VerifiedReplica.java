@@ -239,7 +239,8 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
                     accepted(delivery);
                     Alert alert = delivery.status() == Delivery.Status.REJECTED ? delivery.alerts().get(0) : null;
                     received(alert == null ? null : new Failure(400, "an entry was rejected: " + alert.detail(),
-                            alert.kind() == Alert.Kind.NOT_VERIFIED || alert.kind() == Alert.Kind.BUFFER_FULL, 0), next);
+                            alert.kind() == Alert.Kind.NOT_VERIFIED || alert.kind() == Alert.Kind.BUFFER_FULL, 0),
+                            next);
                 }));
                 case EquivocationProof proof -> deliver(proof, new Outcome<>() {
                     @Override

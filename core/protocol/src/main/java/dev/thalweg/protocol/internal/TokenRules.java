@@ -82,7 +82,8 @@ public final class TokenRules {
      * @param scopes those of the token, if one is missing
      */
     public record Rejected(TokenProblem problem, String detail, double seconds, List<String> scopes)
-            implements Verdict {
+            implements
+                Verdict {
         Rejected(TokenProblem problem, String detail) {
             this(problem, detail, 0, List.of());
         }

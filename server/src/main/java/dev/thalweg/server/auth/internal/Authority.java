@@ -46,8 +46,9 @@ public interface Authority {
      */
     static String checked(String name, String id) {
         if (id.isEmpty() || id.length() > MAX_ID || id.indexOf(0) >= 0) {
-            throw new IllegalArgumentException(name + " must have from 1 to " + MAX_ID + " characters other than NUL, had "
-                    + id.length());
+            throw new IllegalArgumentException(
+                    name + " must have from 1 to " + MAX_ID + " characters other than NUL, had "
+                            + id.length());
         }
         return id;
     }

@@ -91,8 +91,8 @@ public final class Revocations {
 
     /** Waits until the second of a revocation has passed. */
     public void awaitSettled(Revocation revocation) throws InterruptedException {
-        for (long left = revocation.settled() - clock.getAsLong(); left > 0;
-                left = revocation.settled() - clock.getAsLong()) {
+        for (long left = revocation.settled() - clock.getAsLong(); left > 0; left = revocation.settled()
+                - clock.getAsLong()) {
             Thread.sleep(left);
         }
     }

@@ -43,7 +43,8 @@ class AccountArgumentsTest {
         String[] arguments = {"--login", "my-company=2@https://id.example.org", "--public-url", "https://example.org"};
         assertThatThrownBy(() -> parse(Map.of(), arguments)).hasMessageEndingWith("THALWEG_LOGIN_SECRET_MY_COMPANY");
         for (String variable : new String[] {"THALWEG_LOGIN_SECRET_MY_COMPANY", "THALWEG_LOGIN_SECRET_MY-COMPANY"}) {
-            assertThat(parse(Map.of(variable, "two"), arguments).providers().getFirst().clientSecret()).isEqualTo("two");
+            assertThat(parse(Map.of(variable, "two"), arguments).providers().getFirst().clientSecret())
+                    .isEqualTo("two");
         }
     }
 

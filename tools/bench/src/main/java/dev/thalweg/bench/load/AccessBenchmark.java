@@ -109,7 +109,8 @@ public final class AccessBenchmark implements Callable<Integer> {
     private ThalwegServer start(Storage storage) throws Exception {
         Accounts accounts = part(Accounts.open(storage.tables(), AccountOptions.DEFAULT.withAdministratorKey(KEY)));
         BlockingJournal journal = storage.journal();
-        return part(ThalwegServer.start(accounts.addTo(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))),
+        return part(ThalwegServer.start(
+                accounts.addTo(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))),
                 storage.documents(), outcomes -> part(new QueuedJournal(journal, outcomes))));
     }
 
@@ -166,7 +167,8 @@ public final class AccessBenchmark implements Callable<Integer> {
         double[] millis = new double[rounds];
         for (int i = -rounds; i < rounds; i++) {
             long start = System.nanoTime();
-            JsonObject listed = send(node, "GET", TENANT + "/documents?after=d" + random.nextInt(documents / 2), session,
+            JsonObject listed = send(node, "GET", TENANT + "/documents?after=d" + random.nextInt(documents / 2),
+                    session,
                     "");
             millis[Math.max(0, i)] = (System.nanoTime() - start) / 1e6;
             if (listed.array("documents").values().isEmpty()) {
@@ -180,7 +182,8 @@ public final class AccessBenchmark implements Callable<Integer> {
             throws Exception {
         String member = TENANT + "/documents/" + document + "/members/" + user;
         send(node, "PUT", member, KEY, "{'role':'member'}");
-        String token = send(node, "POST", TENANT + "/token", session, "{'document':'" + document + "'}").string("token");
+        String token = send(node, "POST", TENANT + "/token", session, "{'document':'" + document + "'}")
+                .string("token");
         CompletableFuture<Long> joined = new CompletableFuture<>();
         CompletableFuture<Long> closed = new CompletableFuture<>();
         http.newWebSocketBuilder().buildAsync(URI.create("ws://127.0.0.1:" + other.port() + "/ws?peer_id=guest"),

@@ -58,7 +58,8 @@ public final class SizeReport implements Callable<Integer> {
                 export { SharedTree } from "@fluidframework/tree/legacy";
                 """);
         ProcessCommand.of(place.resolve("node_modules/.bin/esbuild").toAbsolutePath().toString(), "imports.js",
-                "--bundle", "--minify", "--format=esm", "--legal-comments=none", "--outfile=fluid.js").folder(folder).run();
+                "--bundle", "--minify", "--format=esm", "--legal-comments=none", "--outfile=fluid.js").folder(folder)
+                .run();
         return new Bundle("Fluid's AzureClient with SharedTree", "JavaScript",
                 List.of(folder.resolve("fluid.js").toString()), 0);
     }

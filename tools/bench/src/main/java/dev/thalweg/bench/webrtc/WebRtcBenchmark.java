@@ -30,7 +30,8 @@ public final class WebRtcBenchmark implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path place = NpmProject.install("tools/bench/peers/webrtc");
         List<String> command = new ArrayList<>(List.of(place.resolve("isolate").toString(), NpmProject.node(place),
-                place.resolve("main.ts").toString(), "--java", Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+                place.resolve("main.ts").toString(), "--java",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(options);
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String table = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,12 +1,12 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Member;
@@ -55,7 +55,8 @@ final class AccountBodies {
                     optional("tenants", OWN_TENANTS, "Only in the list of all users."))),
             new Definition("OwnAccount", "The user who sent the request.", object(required("user", ref("Account"), ""),
                     required("tenants", OWN_TENANTS, "With the user's role."),
-                    optional("guestOf", object(ID, NAME).list(), "Tenants of which the user has only single documents."))),
+                    optional("guestOf", object(ID, NAME).list(),
+                            "Tenants of which the user has only single documents."))),
             new Definition("AdministratorChange", "Appoints an administrator, or makes them a usual user.",
                     object(optional("administrator", BOOLEAN, "False if absent."))),
             new Definition("OneTimeCode", "The code with which an operator becomes an administrator.", object(
@@ -101,10 +102,12 @@ final class AccountBodies {
                     optional("invitation", TEXT, "The secret, only in the response to its creation."))),
             new Definition("NewInvitation", "An invitation to create.", object(ROLE,
                     optional("document", TEXT, "Invites a viewer or member to this document only."))),
-            new Definition("DocumentMembers", "Who has access to a document, besides the members of its tenant.", object(
-                    required("members", object(ID, NAME, ROLE).list(), ""),
-                    required("invitations", ref("Invitation").list(), "Those that are still valid."),
-                    optional("creator", object(ID, NAME), "Manages the members while they can edit in the tenant."))),
+            new Definition("DocumentMembers", "Who has access to a document, besides the members of its tenant.",
+                    object(
+                            required("members", object(ID, NAME, ROLE).list(), ""),
+                            required("invitations", ref("Invitation").list(), "Those that are still valid."),
+                            optional("creator", object(ID, NAME),
+                                    "Manages the members while they can edit in the tenant."))),
             new Definition("DocumentPage", "Documents that the caller may open, by id.", object(
                     required("documents", object(ID, ROLE,
                             required("service", BOOLEAN, "Whether a service document has this id."),

@@ -1,7 +1,7 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Simple;
 import dev.thalweg.testkit.schema.Route.Access;
@@ -157,7 +157,8 @@ public final class Routes {
                 ref("NewRole"), 200, EMPTY);
         delete("/documents/{document}/members/{user}", "Removes a member of a document.");
         delete("/documents/{document}/invitations/{invitation}", "Deletes an invitation to a document.");
-        add("POST", "/revocations", "Invalidates the tokens of a user. Also accepts a token with the scope tenant:revoke.",
+        add("POST", "/revocations",
+                "Invalidates the tokens of a user. Also accepts a token with the scope tenant:revoke.",
                 ref("Revocation"), 200, EMPTY);
     }
 

@@ -179,26 +179,27 @@ public final class SyncSocket {
             peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
             end();
         });
-        SyncSubscription joined = host.connect(key, wanted.withWrites(claims.allows(Scopes.WRITE)), new HubConnection.Client() {
-            @Override
-            public void told(String text) {
-                Frame frame = SharedFrames.of(text);
-                peer.loop().execute(() -> {
-                    binary = binary || text.startsWith(HubConnection.WELCOME);
-                    send(frame);
+        SyncSubscription joined = host.connect(key, wanted.withWrites(claims.allows(Scopes.WRITE)),
+                new HubConnection.Client() {
+                    @Override
+                    public void told(String text) {
+                        Frame frame = SharedFrames.of(text);
+                        peer.loop().execute(() -> {
+                            binary = binary || text.startsWith(HubConnection.WELCOME);
+                            send(frame);
+                        });
+                    }
+
+                    @Override
+                    public void told(byte[] frame) {
+                        peer.loop().execute(() -> send(Frame.binary(frame)));
+                    }
+
+                    @Override
+                    public void closed(Failure why) {
+                        close(HubConnection.closeCode(why), why.message());
+                    }
                 });
-            }
-
-            @Override
-            public void told(byte[] frame) {
-                peer.loop().execute(() -> send(Frame.binary(frame)));
-            }
-
-            @Override
-            public void closed(Failure why) {
-                close(HubConnection.closeCode(why), why.message());
-            }
-        });
         subscription = joined;
         peer.onCongestion(begun -> {
             if (begun != slow && !closed) {
