@@ -16,6 +16,9 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     private final Consumer<byte[]> frames;
     private @Nullable HubConnection connection;
     private boolean left;
+    /* These two are used on any thread instead, and are guarded by this. */
+    private boolean slow;
+    private boolean ended;
 
     /** @param frames receives the binary messages */
     LocalSubscription(SyncService service, DocumentKey key, SyncHub.Listener listener, Consumer<byte[]> frames) {
@@ -56,12 +59,22 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     }
 
     @Override
-    public void slow(boolean begun) {
-        service.slowListener(key, begun);
+    public synchronized void slow(boolean begun) {
+        if (begun != slow && !ended) {
+            slow = begun;
+            service.slowListener(key, begun);
+        }
+    }
+
+    /* Pushes must not wait for a client that is gone. Its node may have crashed, and cannot say that it has caught up. */
+    private synchronized void end() {
+        slow(false);
+        ended = true;
     }
 
     @Override
     public void leave() {
+        end();
         service.execute(key, () -> {
             left = true;
             if (connection != null) {
@@ -91,6 +104,7 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
 
     @Override
     public void closed(Failure why) {
+        end();
         listener.closed(why);
     }
 }

@@ -98,6 +98,33 @@ class SyncServiceTest {
         assertThat(messages).hasSize(DOCUMENTS);
     }
 
+    @Test
+    void pushesDoNotWaitForASlowClientThatIsGone() throws Exception {
+        List<String> events = new CopyOnWriteArrayList<>();
+        SyncHub.Listener listener = new SyncHub.Listener() {
+            @Override
+            public void told(String text) {}
+
+            @Override
+            public void closed(Failure why) {
+                events.add("closed");
+            }
+        };
+        service.join(key(1), "ada", null, listener);
+        SyncSubscription leaving = service.join(key(1), "bob", null, listener);
+        SyncSubscription invalid = service.join(key(1), "eve", null, listener);
+        state(service, 1);
+        leaving.slow(true);
+        invalid.slow(true);
+        service.whenRead(key(1), () -> events.add("pushed"));
+        leaving.leave();
+        leaving.slow(true);
+        assertThat(events).isEmpty();
+        invalid.received("not JSON", 0);
+        await().untilAsserted(() -> assertThat(events).containsExactly("pushed", "closed"));
+        service.stop(10_000);
+    }
+
     private static SyncService with(Journal journal, ResourceLimits limits) {
         return new SyncService(outcomes -> journal, limits, EntryCheck.FORM, Thread::new);
     }
