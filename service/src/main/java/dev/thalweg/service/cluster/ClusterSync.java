@@ -12,6 +12,7 @@ import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
 import dev.thalweg.server.sync.SyncSubscription;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.Set;
@@ -237,7 +238,7 @@ final class ClusterSync implements SyncHost {
             return;
         }
         try {
-            JsonObject body = JsonCasts.object(JsonValue.parse(asked.body()), "body");
+            JsonObject body = JsonCasts.object(JsonValue.parse(asked.body(), SyncJson.LIMITS), "body");
             local.request(asked.document(), asked.name(), body, ForkJoinPool.commonPool(), new Outcome<>() {
                 @Override
                 public void succeeded(JsonObject answer) {

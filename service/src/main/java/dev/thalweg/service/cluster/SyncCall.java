@@ -10,6 +10,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncSubscription;
+import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.concurrent.Executor;
@@ -93,7 +94,7 @@ abstract sealed class SyncCall {
         void answered(String text) {
             workers.execute(() -> {
                 try {
-                    outcome.succeeded(JsonCasts.object(JsonValue.parse(text), "response"));
+                    outcome.succeeded(JsonCasts.object(JsonValue.parse(text, SyncJson.LIMITS), "response"));
                 } catch (ProtocolException e) {
                     outcome.failed(Failure.temporary(503, "invalid response of another node: " + e.getMessage()));
                 }
