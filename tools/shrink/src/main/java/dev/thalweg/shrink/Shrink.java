@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reduces the size of ES modules that TeaVM has compiled without minifying them. */
 /*
@@ -34,6 +36,8 @@ import java.util.Map;
 final class Shrink {
     private static final String EXPORTS = "export {";
     private static final String EXPORTED = ";export{";
+    /* The names of Java's methods begin with a dollar sign. */
+    private static final Pattern FOREIGN_CALL = Pattern.compile("\\.(?!call\\(|apply\\()([A-Za-z_]\\w*)\\(");
     /** The function that receives the exported values in the last statement. */
     static final String KEEP = "$$export";
 
@@ -88,13 +92,22 @@ final class Shrink {
                 + String.join(",", inside)
                 + "]);\n" + text.substring(end + 1).replaceFirst("^;", "");
         Result result = compiler.compile(
-                List.of(SourceFile.fromCode("externs.js", resource("externs.js"))),
+                List.of(SourceFile.fromCode("externs.js", resource("externs.js") + foreignMethods(text))),
                 List.of(SourceFile.fromCode(name, script)), options());
         if (!result.success) {
             throw new IllegalArgumentException(name + " cannot be read: " + result.errors);
         }
         Locals.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);
+    }
+
+    /*
+     * Closure decides by its name whether a method has side effects. Without a declaration, it removes the calls of a
+     * JavaScript method if the program happens to have a harmless property of the same name.
+     */
+    private static String foreignMethods(String text) {
+        return FOREIGN_CALL.matcher(text).results().map(call -> call.group(1)).distinct()
+                .map(name -> "Object.prototype." + name + " = function() {};\n").collect(Collectors.joining());
     }
 
     private static CompilerOptions options() {

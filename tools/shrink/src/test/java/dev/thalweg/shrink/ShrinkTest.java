@@ -53,6 +53,17 @@ class ShrinkTest {
             """;
 
     @Test
+    void keepsCallsOfMethodsOutsideTheProgram() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_load = $control => { fetch("page", { signal : $control.signal }); },
+                a_notify = $peer => { $peer.signal("offer"); };
+                export { a_load as load, a_notify as notify };
+                """);
+        assertThat(small).contains(".signal(\"offer\")");
+    }
+
+    @Test
     void unrelatedClassesShareFieldNames() {
         String small = Shrink.shrink(RUNTIME + """
                 function a_River() {
