@@ -42,7 +42,9 @@ class RestartTest {
     private static void restart(Consumer<ChildProcess> end, Map<String, String> environment) throws Exception {
         String port = String.valueOf(ChildProcess.freePort());
         ServiceProcess service = ServiceProcess.start(environment, "--port", port);
-        try (ThalwegClient writer = CountedDocument.client(service)) {
+        try (ThalwegClient writer = CountedDocument.client(service); RepeatedBatch batch = new RepeatedBatch()) {
+            batch.send(service.address());
+            batch.assertRejected(service.address());
             SharedDocument<SharedCounter> document = CountedDocument.open(writer);
             AtomicInteger count = new AtomicInteger();
             AtomicBoolean ended = new AtomicBoolean();
@@ -61,6 +63,7 @@ class RestartTest {
             service = ServiceProcess.start(environment, "--port", port);
             ended.set(true);
             load.join();
+            batch.assertRejected(service.address());
             document.synced().get(60, TimeUnit.SECONDS);
             CountedDocument.increment(service, count.get() + 1);
         } finally {
