@@ -295,6 +295,25 @@ class SharedTreeContainerTest {
     }
 
     @Test
+    void aCommitThatAllowsNoChangeHasNoEffectAfterAConcurrentOne() {
+        start("['a','b']");
+        Rig.Raw raw = rig.new Raw();
+        raw.submit(("{'type':'idAllocation','contents':{'sessionId':'12345678-0000-4000-8000-000000000000',"
+                + "'ids':{'firstGenCount':1,'count':2,'requestedClusterSize':512}}}").replace('\'', '"'), null);
+        String removal = commit(6, "[{'count':1,'effect':{'remove':{'id':0}}}]", "").replace("'data':{",
+                "'data':{'noChangeConstraint':{'violated':false},");
+        raw.submit(BatchTest.component("_C", removal.replace('\'', '"')), null);
+        assertSettlesAs("['b']");
+        root(hers).add(TreeContent.of("c"));
+        ada.container.flush();
+        raw.submit(BatchTest.component("_C", removal.replace("'revision':-1", "'revision':-2").replace('\'', '"')),
+                null);
+        assertSettlesAs("['b','c']");
+        summarize().get();
+        assertThat(text(tree(rig.join()))).isEqualTo("['b','c']");
+    }
+
+    @Test
     void aSummaryWithUnknownCommitsCanBeReadButNotEdited() throws ProtocolException {
         start("['a']");
         Map<String, SummaryNode> indexes = new HashMap<>(hers.driver().summarize().tree("indexes").entries());
