@@ -197,6 +197,7 @@ const commands = {
     return [...presence.cursor.getRemotes()].map(({ value }) => (typeof value === "function" ? value() : value)?.value);
   },
   requests: () => requests,
+  ping: () => null,
   dispose({ doc }) {
     documents.get(doc).container.dispose();
     documents.delete(doc);

@@ -17,10 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * their own summaries. It is a defect of Fluid only if they then disagree or close, too, or if all clients that differ
  * descend from a summary of Fluid that misled Fluid's own reader.
  *
+ * <p>If Fluid's process ends, all its clients count as closed. A summary that Thalweg postpones because of a cycle in a
+ * tree is left out, also in the repetition, and the new clients load the previous one.
+ *
  * <p>With other edits, all clients of Thalweg and all readers of Fluid must end like the reference, unless they descend
  * from a summary of Fluid that misled Fluid's own reader. Editors of Fluid that end differently have read the same log
  * as the reference, so that is a defect of Fluid.
@@ -52,8 +58,8 @@ final class MixedRun<E> {
     }
 
     /** What all runs share. The service writes a summary for each operation that {@code summaries} is told of. */
-    record Setting(String url, DocumentStore store, ServiceSummaries summaries, JvmPlatform machine,
-            StockClient stock) {}
+    record Setting(String url, DocumentStore store, ServiceSummaries summaries, PostponedSummaries postponed,
+            JvmPlatform machine, StockProcess stock) {}
 
     enum Verdict {
         EQUAL, FLUID_FAILS_ALONE, FLUID_DISAGREES, FLUID_FORGETS_OBLITERATE, DIVERGED
@@ -67,6 +73,7 @@ final class MixedRun<E> {
     }
 
     private final Setting setting;
+    private final StockClient stock;
     private final int seed;
     private final SplittableRandom random;
     private final Subjects<E> subjects;
@@ -74,6 +81,8 @@ final class MixedRun<E> {
     /* Whether Fluid's clients repeat a run alone. Thalweg's only client then is the observer, for its log. */
     private final boolean alone;
     private final int stepLimit;
+    /* The steps whose summary Thalweg has postponed. */
+    private final Set<Integer> postponed;
     private final List<Client> clients = new ArrayList<>();
     private final List<Client> editors = new ArrayList<>();
     private final Map<String, Client> byClientId = new HashMap<>();
@@ -123,7 +132,7 @@ final class MixedRun<E> {
             this.writes = writes;
             name = kind + (writes ? " editor " : " reader ") + clients.size();
             member = kind == Kind.FLUID
-                    ? new StockMember<>(setting.stock(), seed + (alone ? " alone " : " ") + name, subject, writes)
+                    ? new StockMember<>(stock, seed + (alone ? " alone " : " ") + name, subject, writes)
                     : new JavaMember<>(setting.machine(), setting.url(), subject, writes);
             clients.add(this);
         }
@@ -143,15 +152,18 @@ final class MixedRun<E> {
     }
 
     MixedRun(Setting setting, Subjects<E> subjects, int seed) {
-        this(setting, subjects, seed, false, Integer.MAX_VALUE);
+        this(setting, subjects, seed, false, Integer.MAX_VALUE, new HashSet<>());
     }
 
-    private MixedRun(Setting setting, Subjects<E> subjects, int seed, boolean alone, int stepLimit) {
+    private MixedRun(Setting setting, Subjects<E> subjects, int seed, boolean alone, int stepLimit,
+            Set<Integer> postponed) {
         this.setting = setting;
+        stock = setting.stock().client();
         this.subjects = subjects;
         this.seed = seed;
         this.alone = alone;
         this.stepLimit = stepLimit;
+        this.postponed = postponed;
         random = new SplittableRandom(seed);
         subject = subjects.create(seed, random);
         reference = new Client(Kind.FLUID, false);
@@ -159,7 +171,37 @@ final class MixedRun<E> {
         observer = (JavaMember<E>) ownReader.member;
     }
 
+    /** Plays beside other runs. There is no result if Fluid's process ends, because any of them can be the cause. */
+    Optional<Result> playWithOthers() {
+        String interruption = playSteps();
+        try {
+            return stock.ended() ? Optional.empty()
+                    : Optional.of(verdict(interruption)).filter(result -> !stock.ended());
+        } finally {
+            dispose();
+        }
+    }
+
+    /** Plays as the only run that uses Fluid's process. */
     Result play() {
+        String interruption = playSteps();
+        try {
+            return verdict(interruption);
+        } finally {
+            dispose();
+        }
+    }
+
+    private Result verdict(@Nullable String interruption) {
+        return subject.repeatable() ? judgeByRepetition(interruption) : judge(interruption);
+    }
+
+    private void dispose() {
+        clients.forEach(client -> client.member.dispose());
+    }
+
+    /* Returns the failure that has interrupted the steps, if any. */
+    private @Nullable String playSteps() {
         report.append("seed ").append(seed).append(", ").append(subject.settings()).append('\n');
         String interruption = null;
         try {
@@ -173,12 +215,8 @@ final class MixedRun<E> {
             }
             report.append("interrupted: ").append(interruption).append('\n');
         }
-        try {
-            finish();
-            return subject.repeatable() ? judgeByRepetition(interruption) : judge(interruption);
-        } finally {
-            clients.forEach(client -> client.member.dispose());
-        }
+        finish();
+        return interruption;
     }
 
     private void steps() {
@@ -311,21 +349,16 @@ final class MixedRun<E> {
         while (!edited) {
             edited = edit(editor);
         }
-        int before = head();
-        report.append(before).append(' ').append(writer).append(" writes a summary\n");
-        if (writer == Kind.SERVICE) {
-            setting.summaries().sequenced(key(), before);
+        report.append(head()).append(' ').append(writer).append(" writes a summary\n");
+        boolean written = !postponed.contains(steps) && writeSummary(writer);
+        if (written) {
+            summaries++;
         } else {
-            (writer == Kind.FLUID ? reference.member : observer).summarize(id);
+            postponed.add(steps);
+            report.append("the summary is postponed\n");
         }
-        int previous = summarized;
-        summarized = await().atMost(MixedContract.PATIENCE).pollInSameThread().pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> Objects.requireNonNull(Version.latest(setting.store(), key())).sequenceNumber(),
-                        latest -> latest > previous);
-        summaries++;
         Client reader = new Client(Kind.FLUID, false);
-        if (writer == Kind.FLUID) {
+        if (writer == Kind.FLUID && written) {
             summaryReader = reader;
         }
         load(reader);
@@ -338,6 +371,28 @@ final class MixedRun<E> {
         if (random.nextBoolean()) {
             join(anyKind());
         }
+    }
+
+    /* Returns false if Thalweg postpones it. */
+    private boolean writeSummary(Kind writer) {
+        if (writer == Kind.SERVICE) {
+            setting.summaries().sequenced(key(), head());
+        } else {
+            try {
+                (writer == Kind.FLUID ? reference.member : observer).summarize(id);
+            } catch (RuntimeException | AssertionError e) {
+                if (PostponedSummaries.isExpected(e.toString())) {
+                    return false;
+                }
+                throw e;
+            }
+        }
+        int previous = summarized;
+        summarized = await().atMost(MixedContract.PATIENCE).pollInSameThread().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> Objects.requireNonNull(Version.latest(setting.store(), key())).sequenceNumber(),
+                        latest -> latest > previous || (writer == Kind.SERVICE && setting.postponed().contains(id)));
+        return summarized > previous;
     }
 
     private void finish() {
@@ -393,7 +448,7 @@ final class MixedRun<E> {
         if (!readersDiffered && different.stream().allMatch(Client::misled)) {
             return result(Verdict.FLUID_DISAGREES, symptom + " after loading a summary of Fluid");
         }
-        Result repeated = new MixedRun<>(setting, subjects, seed, true, steps).play();
+        Result repeated = new MixedRun<>(setting, subjects, seed, true, steps, postponed).play();
         report.append("\nFluid's clients alone:\n").append(repeated.report());
         boolean ownAgree = clients.stream().allMatch(client -> client.kind == Kind.FLUID || client.misled()
                 || Objects.equals(client.end, ownReader.end));
@@ -404,6 +459,9 @@ final class MixedRun<E> {
     private Result judge(@Nullable String interruption) {
         List<Client> different = clients.stream().filter(client -> !client.agrees()).toList();
         String names = different.stream().map(client -> client.name).toList().toString();
+        if (stock.ended()) {
+            return result(Verdict.DIVERGED, "Fluid's process ended");
+        }
         if (reference.twin != null && !reference.twin.agrees()) {
             boolean explained = ownReader.agrees() || Objects.equals(ownReader.end, reference.twin.end);
             return result(explained ? Verdict.FLUID_FORGETS_OBLITERATE : Verdict.DIVERGED, names);

@@ -10,12 +10,16 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.service.retention.ServiceSummaries;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -25,7 +29,7 @@ import java.util.stream.IntStream;
 /**
  * Plays many {@link MixedRun}s through one service. {@code -Dthalweg.NAME=N} sets the number of documents, and
  * {@code -Dthalweg.NAME.seeds=A,B} selects some. Each run that does not end equal leaves a report in
- * {@code e2e/target/NAME}.
+ * {@code e2e/target/NAME}. The runs that were in progress when Fluid's process ended are played again one at a time.
  */
 final class MixedRuns {
     private static final int AT_A_TIME = 6;
@@ -43,25 +47,43 @@ final class MixedRuns {
         List<Result> results = new ArrayList<>();
         try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store);
                 ServiceSummaries summaries = new ServiceSummaries(new ServiceSummaries.Times(60_000, 1, 60_000));
-                StockClient stock = StockClient.start(server.port(), name);
+                PostponedSummaries postponed = new PostponedSummaries();
+                StockProcess stock = new StockProcess(server.port(), name);
                 JvmPlatform machine = new JvmPlatform();
                 ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
             summaries.start(server, store);
-            var setting = new MixedRun.Setting("http://127.0.0.1:" + server.port(), store, summaries, machine, stock);
-            for (Future<Result> run : seeds(name, usual)
-                    .mapToObj(seed -> threads.submit(() -> new MixedRun<>(setting, subjects, seed).play())).toList()) {
-                Result result = run.get();
-                results.add(result);
-                Files.writeString(reports.resolve("outcomes.txt"), outcomes(results));
-                if (result.verdict() != Verdict.EQUAL) {
-                    Files.write(reports.resolve("seed-" + result.seed() + ".txt"),
-                            result.report().getBytes(StandardCharsets.UTF_8));
+            var setting = new MixedRun.Setting("http://127.0.0.1:" + server.port(), store, summaries, postponed,
+                    machine, stock);
+            Map<Integer, Future<Optional<Result>>> runs = new LinkedHashMap<>();
+            seeds(name, usual).forEach(seed -> runs.put(seed,
+                    threads.submit(() -> new MixedRun<>(setting, subjects, seed).playWithOthers())));
+            List<Integer> interrupted = new ArrayList<>();
+            for (var run : runs.entrySet()) {
+                Optional<Result> result = run.getValue().get();
+                if (result.isPresent()) {
+                    record(result.get(), results, interrupted, reports);
+                } else {
+                    interrupted.add(run.getKey());
                 }
+            }
+            for (int seed : interrupted) {
+                record(new MixedRun<>(setting, subjects, seed).play(), results, interrupted, reports);
             }
         }
         assertThat(ending(results, Verdict.DIVERGED)).as("see %s", reports).isEmpty();
         assertThat(ending(results, Verdict.EQUAL)).as("runs in which all clients agree")
                 .hasSizeGreaterThanOrEqualTo(results.size() / 2);
+    }
+
+    private static void record(Result result, List<Result> results, List<Integer> interrupted, Path reports)
+            throws IOException {
+        results.add(result);
+        Files.writeString(reports.resolve("outcomes.txt"),
+                outcomes(results) + "interrupted by the end of Fluid's process: " + interrupted + "\n");
+        if (result.verdict() != Verdict.EQUAL) {
+            Files.write(reports.resolve("seed-" + result.seed() + ".txt"),
+                    result.report().getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private static IntStream seeds(String name, IntStream usual) {

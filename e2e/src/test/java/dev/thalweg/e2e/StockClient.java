@@ -10,7 +10,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class StockClient implements AutoCloseable {
     private static final long LIMIT_SECONDS = 60;
+    /* Processor time, so that a busy machine does not look like a loop. */
+    private static final Duration LOOP_LIMIT = Duration.ofSeconds(10);
     private static final JsonLimits ANSWERS = new JsonLimits(256, 64 * 1024 * 1024);
 
     private final ChildProcess process;
     private final AtomicInteger count = new AtomicInteger();
     private final Map<Integer, CompletableFuture<JsonValue>> open = new ConcurrentHashMap<>();
+    /* Why the process answers no more commands. */
+    private volatile @Nullable String end;
 
     private StockClient(ChildProcess process) {
         this.process = process;
@@ -46,7 +50,19 @@ final class StockClient implements AutoCloseable {
      * @param account none, or a tenant and the e-mail address and password of a user
      */
     static StockClient start(int port, String name, String... account) throws IOException, InterruptedException {
-        StockClient client = new StockClient(command("stock.mjs", port, account)
+        return start(command("stock.mjs", port, account), port, name);
+    }
+
+    /** Starts a client with a limited heap, which is killed when it computes for 10 seconds without answering. */
+    static StockClient startLimited(int port, String name, int heapMegabytes) throws IOException, InterruptedException {
+        String options = System.getenv().getOrDefault("NODE_OPTIONS", "") + " --max-old-space-size=" + heapMegabytes;
+        StockClient client = start(command("stock.mjs", port).environment(Map.of("NODE_OPTIONS", options)), port, name);
+        Thread.ofPlatform().daemon().name("watch-" + name).start(client::watch);
+        return client;
+    }
+
+    private static StockClient start(ProcessCommand command, int port, String name) throws IOException {
+        StockClient client = new StockClient(command
                 .log(TestBrowser.output().resolve("stock").resolve(name + "-" + port + ".log")).startPiped());
         CompletableFuture<JsonValue> ready = client.open.get(0);
         Thread reader = new Thread(client::read, "stock-" + name);
@@ -124,9 +140,17 @@ final class StockClient implements AutoCloseable {
         try {
             process.writeLine(line);
         } catch (IOException e) {
-            throw new UncheckedIOException(process.log(), e);
+            end("the program ended");
+        }
+        if (ended()) {
+            answer.completeExceptionally(new AssertionError(end));
         }
         return answer;
+    }
+
+    /** Returns whether the process has ended. All commands then fail. */
+    boolean ended() {
+        return end != null;
     }
 
     JsonValue await(CompletableFuture<JsonValue> answer, String what) {
@@ -169,6 +193,36 @@ final class StockClient implements AutoCloseable {
         } catch (ProtocolException | RuntimeException e) {
             open.values().forEach(each -> each.completeExceptionally(e));
         }
-        open.values().forEach(each -> each.completeExceptionally(new AssertionError("the program ended")));
+        end(process.log().contains("heap out of memory") ? "the program ran out of memory" : "the program ended");
+    }
+
+    private synchronized void end(String reason) {
+        if (end == null) {
+            end = reason;
+        }
+        open.values().forEach(each -> each.completeExceptionally(new AssertionError(end)));
+    }
+
+    private void watch() {
+        try {
+            while (!ended()) {
+                Duration limit = processorTime().plus(LOOP_LIMIT);
+                CompletableFuture<JsonValue> answer = begin("ping", JsonObject.EMPTY);
+                do {
+                    TimeUnit.SECONDS.sleep(1);
+                } while (!answer.isDone() && processorTime().compareTo(limit) < 0);
+                if (!answer.isDone()) {
+                    end("the program stopped answering");
+                    process.kill();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Duration processorTime() {
+        return ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration())
+                .orElse(Duration.ZERO);
     }
 }

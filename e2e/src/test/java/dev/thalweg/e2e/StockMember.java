@@ -74,6 +74,12 @@ final class StockMember<E> implements RunMember<E> {
 
     @Override
     public void dispose() {
-        stock.ask("runDispose", settings);
+        try {
+            stock.ask("runDispose", settings);
+        } catch (AssertionError e) {
+            if (!stock.ended()) {
+                throw e;
+            }
+        }
     }
 }
