@@ -230,8 +230,9 @@ export const clearStore = (store, options) => {
     clearing = cleared.catch(() => {});
     return cleared;
 };
-// For JsStore.java. The name cannot be that of a local-first document, whose file this program reads.
-clearStore.openDocumentFile = async (store, id) => {
+// For JsStore.java, under a symbol because it is not API. The name cannot be that of a local-first document, whose file
+// this program reads.
+clearStore[Symbol.for("thalweg.openDocumentFile")] = async (store, id) => {
     await clearing;
     return openFile(store, `\0${id}`);
 };

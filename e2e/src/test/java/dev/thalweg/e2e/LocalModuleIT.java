@@ -80,6 +80,7 @@ class LocalModuleIT {
     void packageDeclaresSideEffects() throws Exception {
         JsonObject description = JsonCasts.object(
                 JsonValue.parse(Files.readString(MODULE.resolveSibling("package.json"))), "package.json");
-        assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js");
+        assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js",
+                "./peers/index.js");
     }
 }

@@ -171,7 +171,9 @@ final class JsStore {
 
     @JSBody(params = "module", script = """
             return function(store, id) {
-              return module.then(function(local) { return local.clearStore.openDocumentFile(store, id); });
+              return module.then(function(local) {
+                return local.clearStore[Symbol.for('thalweg.openDocumentFile')](store, id);
+              });
             };""")
     private static native JSObject openFile(JSObject module);
 
