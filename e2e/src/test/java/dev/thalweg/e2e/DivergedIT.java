@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /**
- * A proxy falsifies the operations that one client receives. The client cannot detect that, but the demo reports that
+ * A proxy falsifies the operations that clients receive. They cannot detect that, but the demo reports that
  * the replicas differ.
  */
 class DivergedIT {
@@ -34,11 +34,9 @@ class DivergedIT {
         Page page = browser.blank(new NewContextOptions().setAcceptDownloads(true));
         page.routeWebSocket(Pattern.compile("/socket\\.io/"), socket -> {
             sockets.add(socket.url());
-            boolean falsified = sockets.size() == 1;
             var server = socket.connectToServer();
-            server.onMessage(frame -> socket.send(falsified
-                    ? AMOUNT.matcher(frame.text()).replaceAll("$199")
-                    : frame.text()));
+            // Either client can connect first. The author of an operation does not read it again.
+            server.onMessage(frame -> socket.send(AMOUNT.matcher(frame.text()).replaceAll("$199")));
         });
         page.navigate(browser.server().address("/?latency=0&target=" + target));
         DemoPage demo = browser.demo(page, "[data-rig]");
