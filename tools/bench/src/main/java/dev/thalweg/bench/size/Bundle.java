@@ -32,7 +32,7 @@ record Bundle(String name, String target, List<String> files, int limit) {
             new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_000),
             new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 72_000),
             new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 58_500),
+            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 58_000),
             new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
 
     Bundle {
