@@ -96,7 +96,7 @@ setInterval(() => {
     sent = JSON.stringify(move);
 }, TICK_MILLIS);
 
-/** The loop ends when its room is empty, and with its host. Whoever misses it starts it. */
+/** The loop ends when its room is empty, and with its host. Any player restarts it. */
 function startLoop(): void {
     if (session.state === "online" && Object.keys(session.presence("world")).length === 0) {
         fetch("/start", { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ room }) })

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending batches of a container that is kept in a store. Other clients may have the same batches: the one that
- * stored them, and any that opened a copy of the store. Whoever sends a batch first, it is applied once.
+ * stored them, and any that opened a copy of the store. A batch is applied once, whichever sends it.
  */
 /*
  * A message of another connection acknowledges the oldest pending batch only if this container would have sent the same

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Applications use it through the option {@code store} of the clients for the JVM and JavaScript.
  */
 public final class StoredContainer {
-    /** For how long changes are collected unless somebody waits for them, in milliseconds. */
+    /** For how long changes are collected unless a caller waits for them, in milliseconds. */
     private static final double COLLECT_MILLIS = 250;
     private static final double IDLE_MILLIS = 1_000;
     private static final double RETRY_MILLIS = 2_000;

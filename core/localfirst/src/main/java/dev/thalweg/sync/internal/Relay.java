@@ -48,7 +48,7 @@ public final class Relay {
      * Adds a peer in place of an earlier connection with its id, or closes the client.
      *
      * @param now milliseconds since 1970
-     * @param resumed whether the client has joined an earlier instance over the same connection; nobody is told then
+     * @param resumed whether the client has joined an earlier instance over the same connection; no peer is notified
      */
     public HubConnection connect(SocketJoin join, HubConnection.Client client, double now, boolean resumed) {
         Member member = new Member(join, client, now);
