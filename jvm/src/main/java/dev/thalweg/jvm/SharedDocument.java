@@ -178,7 +178,15 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /** Returns whether there is a connection; {@link ConnectionState#CLOSED} after the document was closed. */
     public final ConnectionState connectionState() {
-        return ended() ? ConnectionState.CLOSED : run(this::state);
+        try {
+            return run(this::state);
+        } catch (IllegalStateException e) {
+            // A check before the call would miss a document that closes while the call waits for the client's thread.
+            if (ended()) {
+                return ConnectionState.CLOSED;
+            }
+            throw e;
+        }
     }
 
     /**

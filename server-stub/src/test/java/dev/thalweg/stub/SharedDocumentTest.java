@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -158,6 +159,22 @@ class SharedDocumentTest {
             throw new IllegalArgumentException("changed my mind");
         })).isInstanceOf(IllegalArgumentException.class).hasMessage("changed my mind");
         assertThat(poll.<Long>read(now -> now.votes().value())).isEqualTo((long) EDITS);
+    }
+
+    @Test
+    void aDocumentThatClosesWhileItsStateIsRequestedReportsClosed() throws Exception {
+        SharedDocument<Poll> poll = get(client("Ada").open("poll", Poll.TYPE));
+        poll.disconnect();
+        FutureTask<ConnectionState> state = new FutureTask<>(poll::connectionState);
+        Thread asking = new Thread(state);
+        poll.<Boolean>read(now -> {
+            asking.start();
+            // It waits for the client's thread, which is this one.
+            soon().until(() -> asking.getState() == Thread.State.WAITING);
+            poll.close();
+            return true;
+        });
+        assertThat(state.get(20, TimeUnit.SECONDS)).isEqualTo(ConnectionState.CLOSED);
     }
 
     @Test
