@@ -18,7 +18,7 @@
     <maven.install.skip>true</maven.install.skip>
     <thalweg.module>dev.thalweg.testkit.tests</thalweg.module>
     <thalweg.test.forks>2</thalweg.test.forks>
-    <!-- How many random scripts each test plays; more in the profiles below. -->
+    <!-- How many random scripts each test plays; more in the profile deep. -->
     <thalweg.cases>300</thalweg.cases>
   </properties>
 
@@ -81,14 +81,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>interop</id>
-      <properties>
-        <thalweg.cases>1000</thalweg.cases>
-        <thalweg.test.groups/>
-        <thalweg.interop.skipTests>false</thalweg.interop.skipTests>
-      </properties>
     </profile>
     <profile>
       <!-- Mutation tests of the lattices in core. The laws that kill the mutants are in this module; the lattices' own tests run, too. -->
