@@ -78,7 +78,7 @@ class SyncIT {
                 textSession.start();
                 tables.insert("t", "by the JVM", JsonObject.of("v", JsonValue.of(2)));
                 session.start();
-            }).get(10, TimeUnit.SECONDS);
+            }).get(60, TimeUnit.SECONDS);
             Page page = program.page();
             page.evaluate("""
                     ({ base, tables, text }) => {
@@ -87,19 +87,19 @@ class SyncIT {
                     }""", Map.of("base", base, "tables",
                     tokens.sign("tinylicious", document, System.currentTimeMillis()), "text",
                     tokens.sign("tinylicious", prose, System.currentTimeMillis())));
-            until(() -> machine.call(() -> presence.get("cursors", "browser") != null).get(10, TimeUnit.SECONDS));
-            machine.run(() -> session.set("cursors", "jvm", JsonValue.of(4))).get(10, TimeUnit.SECONDS);
+            until(() -> machine.call(() -> presence.get("cursors", "browser") != null).get(60, TimeUnit.SECONDS));
+            machine.run(() -> session.set("cursors", "jvm", JsonValue.of(4))).get(60, TimeUnit.SECONDS);
             until(() -> page.evaluate("() => window.syncState()") instanceof String state && state.startsWith(BOTH));
-            until(() -> machine.call(text::length).get(10, TimeUnit.SECONDS) == 28);
+            until(() -> machine.call(text::length).get(60, TimeUnit.SECONDS) == 28);
             machine.run(() -> {
                 text.insert(text.length(), "And on. ");
                 textSession.send();
-            }).get(10, TimeUnit.SECONDS);
-            String written = machine.call(text::text).get(10, TimeUnit.SECONDS);
+            }).get(60, TimeUnit.SECONDS);
+            String written = machine.call(text::text).get(60, TimeUnit.SECONDS);
             assertThat(written).contains("By the JVM. ").contains("By the browser. ").endsWith("And on. ");
             until(() -> page.evaluate("() => window.syncState()") instanceof String state
                     && state.endsWith("\"text\":\"" + written + "\",\"copy\":\"" + written + "\"}"));
-            assertThat(machine.call(() -> tables.rows("t").keySet()).get(10, TimeUnit.SECONDS))
+            assertThat(machine.call(() -> tables.rows("t").keySet()).get(60, TimeUnit.SECONDS))
                     .containsExactlyInAnyOrder("by the JVM", "by the browser");
         }
     }

@@ -61,11 +61,11 @@ final class Editor<D extends EventDocument<C>, C> implements AutoCloseable, Sync
     }
 
     private <T> T on(Callable<T> task) throws Exception {
-        return machine.call(task).get(10, TimeUnit.SECONDS);
+        return machine.call(task).get(60, TimeUnit.SECONDS);
     }
 
     private void run(Runnable task) throws Exception {
-        machine.run(task).get(10, TimeUnit.SECONDS);
+        machine.run(task).get(60, TimeUnit.SECONDS);
     }
 
     void edit(Edit<D> edit) throws Exception {

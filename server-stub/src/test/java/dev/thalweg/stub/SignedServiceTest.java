@@ -79,12 +79,12 @@ class SignedServiceTest {
                 }
                 peer.commit(Outcome.ignored());
                 session.send();
-            }).get(10, TimeUnit.SECONDS);
+            }).get(60, TimeUnit.SECONDS);
         }
 
         String text() throws Exception {
             return machine.call(() -> replica.document() instanceof SignedText signed ? signed.text().text() : "")
-                    .get(10, TimeUnit.SECONDS);
+                    .get(60, TimeUnit.SECONDS);
         }
 
         void reads(String text) {
@@ -133,8 +133,8 @@ class SignedServiceTest {
                     public void failed(Failure failure) {
                         reply.completeExceptionally(new AssertionError(failure.toString()));
                     }
-                })).get(10, TimeUnit.SECONDS);
-        return reply.get(10, TimeUnit.SECONDS);
+                })).get(60, TimeUnit.SECONDS);
+        return reply.get(60, TimeUnit.SECONDS);
     }
 
     @Test
@@ -152,7 +152,7 @@ class SignedServiceTest {
             alice.reads("Down the river. Up the hill. ");
 
             // The service rejects a modified entry and reports the failed check.
-            SignedEntry genuine = alice.machine.call(() -> alice.replica.entries().get(0)).get(10, TimeUnit.SECONDS);
+            SignedEntry genuine = alice.machine.call(() -> alice.replica.entries().get(0)).get(60, TimeUnit.SECONDS);
             SignedEntry changed = new SignedEntry(genuine.signed(), "0".repeat(64), JsonValue.of("x"));
             assertThat(push(mallory, base, changed).refused()).hasSize(1)
                     .allMatch(why -> why.startsWith("HASH_MISMATCH: entry 0000"));

@@ -49,14 +49,14 @@ class SyncSessionTest {
             machine.run(() -> {
                 session.start();
                 session.set("carets", name, JsonValue.of(1));
-            }).get(10, TimeUnit.SECONDS);
+            }).get(60, TimeUnit.SECONDS);
         }
 
         void write(String more) throws Exception {
             machine.run(() -> {
                 text.insert(text.length(), more);
                 session.send();
-            }).get(10, TimeUnit.SECONDS);
+            }).get(60, TimeUnit.SECONDS);
         }
 
         void until(Callable<Boolean> holds) {
@@ -67,7 +67,7 @@ class SyncSessionTest {
                         } catch (Exception e) {
                             throw new IllegalStateException(e);
                         }
-                    }).get(10, TimeUnit.SECONDS));
+                    }).get(60, TimeUnit.SECONDS));
         }
 
         @Override

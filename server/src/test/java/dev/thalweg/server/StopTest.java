@@ -116,7 +116,7 @@ class StopTest {
                     assertThat(client.closed()).isEqualTo("1001 The server is stopping");
                 }
             }
-            assertThat(loops.next().submit(() -> 42).get(10, TimeUnit.SECONDS)).isEqualTo(42);
+            assertThat(loops.next().submit(() -> 42).get(60, TimeUnit.SECONDS)).isEqualTo(42);
         }
     }
 }

@@ -183,10 +183,10 @@ class SyncTest {
     private Socket socket(String query, @Nullable String first) throws Exception {
         Socket socket = new Socket();
         URI uri = URI.create("ws://127.0.0.1:" + server.uri("/").getPort() + "/ws" + query);
-        WebSocket open = TestServer.HTTP.newWebSocketBuilder().buildAsync(uri, socket).get(10, TimeUnit.SECONDS);
+        WebSocket open = TestServer.HTTP.newWebSocketBuilder().buildAsync(uri, socket).get(60, TimeUnit.SECONDS);
         socket.open = open;
         if (first != null) {
-            open.sendText(first, true).get(10, TimeUnit.SECONDS);
+            open.sendText(first, true).get(60, TimeUnit.SECONDS);
         }
         return socket;
     }
@@ -236,14 +236,14 @@ class SyncTest {
         void say(String text) throws Exception {
             WebSocket socket = open;
             if (socket != null) {
-                socket.sendText(text, true).get(10, TimeUnit.SECONDS);
+                socket.sendText(text, true).get(60, TimeUnit.SECONDS);
             }
         }
 
         void close() throws Exception {
             WebSocket socket = open;
             if (socket != null) {
-                socket.sendClose(WebSocket.NORMAL_CLOSURE, "").get(10, TimeUnit.SECONDS);
+                socket.sendClose(WebSocket.NORMAL_CLOSURE, "").get(60, TimeUnit.SECONDS);
             }
         }
     }

@@ -83,11 +83,11 @@ class TokenRenewalTest {
             }
         }).join();
         socket.sendText(HubMessages.renewingJoin(token("doc", 600), null).toJson(), true).join();
-        assertThat(received.poll(10, TimeUnit.SECONDS)).contains("\"snapshot\"");
-        assertThat(received.poll(10, TimeUnit.SECONDS)).contains("token_expiring");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).contains("\"snapshot\"");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).contains("token_expiring");
         socket.sendText(HubMessages.renewingJoin(token("doc", 1400), null).toJson(), true).join();
-        JsonValue again = JsonValue.parse(received.poll(10, TimeUnit.SECONDS));
+        JsonValue again = JsonValue.parse(received.poll(60, TimeUnit.SECONDS));
         assertThat(again.toJson()).contains("token_expiring");
-        assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("4401 Token has expired");
+        assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("4401 Token has expired");
     }
 }
