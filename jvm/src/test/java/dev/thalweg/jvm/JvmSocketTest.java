@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.platform.TextSocket;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -140,10 +140,7 @@ class JvmSocketTest {
 
     @Test
     void reportsAnUnreachableServer() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = ChildProcess.freePort();
         for (String url : List.of("ws://127.0.0.1:" + port + "/", "not a url", "http://127.0.0.1/")) {
             SocketRecorder one = new SocketRecorder();
             machine.run(() -> machine.platform().sockets().open(url, one)).join();

@@ -21,10 +21,10 @@ import dev.thalweg.replication.data.Key;
 import dev.thalweg.replication.data.WriteReply;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,14 +103,8 @@ class ReplicaNodeTest {
 
     @BeforeEach
     void chooseAddresses() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
         for (String name : List.of("river", "mill", "weir")) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            sockets.add(socket);
-            nodes.put(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), socket.getLocalPort()));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
+            nodes.put(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), ChildProcess.freePort()));
         }
     }
 

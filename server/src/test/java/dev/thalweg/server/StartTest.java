@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -27,10 +27,7 @@ class StartTest {
 
     @RepeatedTest(5)
     void theFirstConnectionThatTheServerTakesIsAnswered() throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = ChildProcess.freePort();
         try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
             CompletableFuture<String> first = CompletableFuture.supplyAsync(() -> firstAnswer(port), threads);
             try (ThalwegServer server = ThalwegServer.start(

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.thalweg.service.accounts.TestService.Reply;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Redirect;
@@ -41,10 +40,7 @@ class ProviderRoutesTest {
     }
 
     private void open(boolean registration) throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = ChildProcess.freePort();
         URI address = URI.create(provider.address());
         service = new TestService(folder, AccountOptions.DEFAULT.withRegistration(registration)
                 .withProxies(URI.create("http://127.0.0.1:" + port), 0)

@@ -4,9 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +23,6 @@ import org.jspecify.annotations.Nullable;
  * when the command's time limit is exceeded. A process that still runs when this JVM exits is terminated.
  */
 public final class ChildProcess implements AutoCloseable {
-    /*
-     * Systems use higher ports for outgoing connections, which could take one before a process listens on it. Browsers do
-     * not connect to some lower ones.
-     */
-    private static final int MIN_PORT = 11_000;
-    private static final int MAX_PORT = 32_768;
-
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
     private static final int POLL_MILLIS = 20;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -59,16 +49,9 @@ public final class ChildProcess implements AutoCloseable {
         RUNNING.add(process);
     }
 
-    /** Returns a TCP port of the loopback interface on which nothing listens. */
+    /** Returns a TCP port of the loopback interface on which nothing listens, and which no other test receives. */
     public static int freePort() throws IOException {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // Another process listens there.
-            }
-        }
+        return Ports.reserve();
     }
 
     public long pid() {
