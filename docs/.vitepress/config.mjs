@@ -84,6 +84,7 @@ const sidebar = [
     page("Wire format", "specifications/wire"),
     page("SharedTree format", "specifications/tree"),
     page("Presence protocol", "specifications/presence"),
+    page("Rich text format", "specifications/rich-text"),
     page("Sync API", "specifications/sync-api"),
     page("Peer protocol", "specifications/peers"),
     page("File format", "specifications/event-file"),
