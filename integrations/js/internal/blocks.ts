@@ -1,0 +1,158 @@
+// Rich text as one flat sequence: a block is a start marker, its content and a line feed.
+
+import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
+
+/** The start of a block if it has the attribute `$block`, or an inline object if it has `$embed`. */
+export const MARKER = "\uFFFC";
+export const BLOCK_END = "\n";
+/** A line break inside a block, also in code. */
+export const LINE_BREAK = "\u2028";
+/** Containers of a block beyond this number are ignored. */
+export const MAX_DEPTH = 64;
+export const NO_ATTRIBUTES: Attributes = Object.freeze({});
+
+/** Characters with the same attributes. */
+export interface Span {
+    readonly insert: string;
+    readonly attributes?: Attributes;
+}
+
+/** An entry of `$in`: a list, item, quote, table, row or cell around a block. */
+export type Enclosure = {
+    readonly type: string;
+    /** Of a row, or of the column of a cell. */
+    readonly id?: string;
+    /** Whether the container begins here, even if the previous block is in one with the same type and id. */
+    readonly first?: true;
+    readonly attrs?: Attributes;
+};
+
+export interface Block {
+    readonly type: string;
+    /** Without the prefix `$.`. */
+    readonly attrs: Attributes;
+    /** Outermost first. */
+    readonly containers: readonly Enclosure[];
+    /** The attributes of the start marker; undefined for a paragraph of content that is outside of any block. */
+    readonly marker: Attributes | undefined;
+    /** Without the start marker and the line feed. A span with U+FFFC has no other character. */
+    readonly content: readonly Span[];
+    /** Whether it ends with a line feed. */
+    readonly closed: boolean;
+    /** The number of positions, including the start marker and the line feed. */
+    readonly length: number;
+}
+
+export function isObject(value: unknown): value is Attributes {
+    return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Compares JSON values, whatever the order of their members. */
+export function sameJson(one: unknown, other: unknown): boolean {
+    if (one === other) {
+        return true;
+    }
+    if (Array.isArray(one)) {
+        return Array.isArray(other) && one.length === other.length && one.every((element, i) => sameJson(element, other[i]));
+    }
+    if (!isObject(one) || !isObject(other)) {
+        return false;
+    }
+    const names = Object.keys(one);
+    return names.length === Object.keys(other).length
+        && names.every((name) => Object.hasOwn(other, name) && sameJson(one[name], other[name]));
+}
+
+/** Returns the attributes of a block or embed, which its marker has with the prefix `$.`. */
+export function attrsOf(marker: Attributes): Attributes {
+    return Object.fromEntries(Object.entries(marker).filter(([name]) => name.startsWith("$.")).map(([name, value]) => [name.slice(2), value]));
+}
+
+function prefixed(attrs: Attributes): Record<string, JsonValue> {
+    return Object.fromEntries(Object.entries(attrs).map(([name, value]) => [`$.${name}`, value]));
+}
+
+/** Returns the attributes of the start marker of a block. */
+export function blockMarker(type: string, attrs: Attributes = NO_ATTRIBUTES, containers: readonly Enclosure[] = []): Attributes {
+    return { $block: type, ...prefixed(attrs), ...(containers.length > 0 && { $in: containers }) };
+}
+
+/** Returns the attributes of the marker of an inline object. */
+export function embedMarker(type: string, attrs: Attributes = NO_ATTRIBUTES): Attributes {
+    return { $embed: type, ...prefixed(attrs) };
+}
+
+/** Returns the containers of a block. Malformed entries and members count as absent. */
+export function containersOf(marker: Attributes): Enclosure[] {
+    const containers: Enclosure[] = [];
+    for (const entry of Array.isArray(marker.$in) ? (marker.$in as JsonValue[]) : []) {
+        if (isObject(entry) && typeof entry.type === "string" && containers.length < MAX_DEPTH) {
+            containers.push({
+                type: entry.type,
+                ...(typeof entry.id === "string" && { id: entry.id }),
+                ...(entry.first === true && { first: true }),
+                ...(isObject(entry.attrs) && { attrs: entry.attrs }),
+            });
+        }
+    }
+    return containers;
+}
+
+/** Returns the containers of a block that follows another one inside all of its containers. */
+export function continued(containers: readonly Enclosure[]): Enclosure[] {
+    return containers.map(({ first: _, ...entry }) => entry);
+}
+
+/** Returns how many of its outermost containers a block shares with the previous one. */
+export function sharedDepth(previous: readonly Enclosure[], containers: readonly Enclosure[]): number {
+    const depth = containers.findIndex((entry, i) => entry.first || entry.type !== previous[i]?.type || entry.id !== previous[i].id);
+    return depth < 0 ? containers.length : depth;
+}
+
+/**
+ * Divides any text into blocks, whose lengths add up to its length. An empty text has none.
+ *
+ * @param contents insertions that begin at the start of a block
+ * @param previous the containers of the block before them
+ */
+export function readBlocks(contents: readonly Edit[], previous: readonly Enclosure[] = []): Block[] {
+    type Open = { -readonly [Name in keyof Block]: Block[Name] } & { content: Span[] };
+    const blocks: Open[] = [];
+    const start = (marker: Attributes | undefined): Open => {
+        const block: Open = {
+            type: marker ? (marker.$block as string) : "paragraph",
+            attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES,
+            containers: marker ? containersOf(marker) : continued(blocks.at(-1)?.containers ?? previous),
+            marker,
+            content: [],
+            closed: false,
+            length: marker ? 1 : 0,
+        };
+        blocks.push(block);
+        return block;
+    };
+    let open: Open | undefined;
+    for (const edit of contents) {
+        const { insert = "", attributes } = edit as Partial<Span>;
+        for (const part of insert.match(/[\n\uFFFC]|[^\n\uFFFC]+/g) ?? []) {
+            if (part === MARKER && typeof attributes?.$block === "string") {
+                open = start(attributes);
+                continue;
+            }
+            open ??= start(undefined);
+            open.length += part.length;
+            if (part === BLOCK_END) {
+                open.closed = true;
+                open = undefined;
+            } else {
+                open.content.push(attributes ? { insert: part, attributes } : { insert: part });
+            }
+        }
+    }
+    return blocks;
+}
+
+/** Returns typed or pasted text without U+FFFC, and with U+FFFD for unpaired surrogates, which a text rejects. */
+export function cleanText(text: string): string {
+    return text.replaceAll(MARKER, "").replace(/\p{Surrogate}/gu, "\uFFFD");
+}
