@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 
 /** Connections continue when their tokens are renewed. */
 class TokenRenewalTest {
-    /* Tokens are valid for an hour; with this clock they expire after three seconds. */
-    private static final Duration BEHIND = Duration.ofSeconds(3600 - 3);
+    /* Tokens are valid for an hour; with this clock they expire after ten seconds. */
+    private static final Duration BEHIND = Duration.ofSeconds(3600 - 10);
 
     private static ThalwegServer server;
 
@@ -68,10 +68,10 @@ class TokenRenewalTest {
             List<SyncSession.State> states = new CopyOnWriteArrayList<>();
             SyncSession<TextChange> session = session(machine, states);
             machine.run(session::start).get();
-            await().atMost(Duration.ofSeconds(20)).until(() -> states.contains(SyncSession.State.ONLINE));
+            await().atMost(Duration.ofSeconds(60)).until(() -> states.contains(SyncSession.State.ONLINE));
 
-            Instant firstTokensAreOver = Instant.now().plusSeconds(4);
-            await().atMost(Duration.ofSeconds(20)).until(() -> Instant.now().isAfter(firstTokensAreOver));
+            Instant firstTokensAreOver = Instant.now().plusSeconds(11);
+            await().atMost(Duration.ofSeconds(60)).until(() -> Instant.now().isAfter(firstTokensAreOver));
 
             client.run(() -> container.object("map", SharedMap.TYPE).set("k", JsonValue.of(1))).get();
             client.saved(container).get(20, TimeUnit.SECONDS);

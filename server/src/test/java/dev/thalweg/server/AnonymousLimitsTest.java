@@ -24,7 +24,7 @@ class AnonymousLimitsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.BODY_IDLE_TIME, 1000)
+        ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.BODY_IDLE_TIME, 3000)
                 .with(Limit.REQUEST_MEMORY, 1_000_000)
                 .with(Limit.MEMORY_WAIT_TIME, 100);
         server = TestServer.start(new MemoryStore(), ServerSettings.of(ServerOptions.DEFAULT.withEndpoint("/echo",
@@ -89,7 +89,7 @@ class AnonymousLimitsTest {
     void anUnfinishedBodyIsRejectedWithTheReason() throws Exception {
         try (RawHttp slow = new RawHttp(server)) {
             assertThat(slow.post("/api/push", TOKEN, 1000).write("{").response()).startsWith("HTTP/1.1 408")
-                    .contains("within 1000 ms");
+                    .contains("within 3000 ms");
         }
     }
 

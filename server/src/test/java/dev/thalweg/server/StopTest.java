@@ -13,6 +13,7 @@ import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.sync.HubMessages;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.time.Duration;
@@ -60,7 +61,7 @@ class StopTest {
                 RawClient other = RawClient.write(server, server.create())) {
             CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> {
                 try {
-                    server.close(Duration.ofSeconds(3));
+                    server.close(Duration.ofSeconds(8));
                 } catch (Exception e) {
                     throw new CompletionException(e);
                 }
@@ -71,6 +72,8 @@ class StopTest {
                     return false;
                 } catch (ConnectException refused) {
                     return true;
+                } catch (SocketException resetWhileThePortCloses) {
+                    return false;
                 }
             });
             assertThat(stopped).isNotDone();

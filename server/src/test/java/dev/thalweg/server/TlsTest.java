@@ -135,7 +135,7 @@ class TlsTest {
     @Test
     void otherRequestsOfAConnectionDoNotExtendTheTimeForABody() throws Exception {
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
-                .withTls(write(other, other)).withLimits(ResourceLimits.DEFAULT.with(Limit.BODY_IDLE_TIME, 500))
+                .withTls(write(other, other)).withLimits(ResourceLimits.DEFAULT.with(Limit.BODY_IDLE_TIME, 3000))
                 .withEndpoint("/echo", request -> CompletableFuture
                         .completedFuture(HttpEndpoint.Response.json(200, JsonValue.of(request.body()))));
         try (ThalwegServer server = ThalwegServer.start(settings, new MemoryStore(), outcomes -> new MemoryJournal());

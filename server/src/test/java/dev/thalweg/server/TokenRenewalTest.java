@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Connections end when their tokens expire, unless the client renews them in time. */
 class TokenRenewalTest {
+    /* A client has the second half of it to renew its token, which must suffice on a busy machine. */
+    private static final int LIFETIME_MILLIS = 4000;
+
     private static TestServer server;
 
     @BeforeAll
@@ -39,10 +42,10 @@ class TokenRenewalTest {
     void aClientOfADocumentIsAskedForANewTokenAndClosedWithoutOne() throws Exception {
         String document = server.create();
         try (RawClient client = RawClient.open(server)) {
-            client.connect(document, "write", token(document, 600), true, null);
+            client.connect(document, "write", token(document, LIFETIME_MILLIS), true, null);
             client.accepted();
             client.await("token_expiring");
-            client.connect(document, "write", token(document, 1400), true, null);
+            client.connect(document, "write", token(document, LIFETIME_MILLIS), true, null);
             client.await("token_expiring");
             client.submit(1, "with the second token");
             client.ops(2);
@@ -55,7 +58,7 @@ class TokenRenewalTest {
         String document = server.create();
         String other = server.create();
         try (RawClient client = RawClient.open(server)) {
-            client.connect(document, "write", token(document, 600), true, null);
+            client.connect(document, "write", token(document, LIFETIME_MILLIS), true, null);
             client.accepted();
             client.await("token_expiring");
             client.connect(other, "write", token(other, 60_000), true, null);
@@ -82,10 +85,10 @@ class TokenRenewalTest {
                 return null;
             }
         }).join();
-        socket.sendText(HubMessages.renewingJoin(token("doc", 600), null).toJson(), true).join();
+        socket.sendText(HubMessages.renewingJoin(token("doc", LIFETIME_MILLIS), null).toJson(), true).join();
         assertThat(received.poll(60, TimeUnit.SECONDS)).contains("\"snapshot\"");
         assertThat(received.poll(60, TimeUnit.SECONDS)).contains("token_expiring");
-        socket.sendText(HubMessages.renewingJoin(token("doc", 1400), null).toJson(), true).join();
+        socket.sendText(HubMessages.renewingJoin(token("doc", LIFETIME_MILLIS), null).toJson(), true).join();
         JsonValue again = JsonValue.parse(received.poll(60, TimeUnit.SECONDS));
         assertThat(again.toJson()).contains("token_expiring");
         assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("4401 Token has expired");

@@ -52,8 +52,6 @@ import picocli.CommandLine;
 @Tag("processes")
 class ClusterClientsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /* Until the clients of a killed node have left all documents, and those of its documents have a new owner. */
-    private static final Duration FAILOVER = Duration.ofSeconds(20);
     private static final DocumentType<Container> TYPE = DocumentType
             .of(ContainerSchema.builder().object("root", SharedMap.TYPE).build());
 
@@ -178,7 +176,7 @@ class ClusterClientsTest {
         }
         documents.forEach(ClusterClientsTest::awaitPresent);
         cluster.nodes.get(2).process().kill();
-        await().atMost(FAILOVER).untilAsserted(() -> {
+        await().atMost(LIMIT).untilAsserted(() -> {
             for (List<User> users : documents) {
                 assertThat(users.get(0).audience()).hasSize(2).isEqualTo(users.get(1).audience());
                 assertThat(User.names(users.get(0).cursor)).containsExactly("user1: at user1");

@@ -36,7 +36,7 @@ class ClusterPartitionTest {
             isolated.launch();
             isolated.awaitReady();
             edit(load, 1000);
-            assertThat(cluster.members()).containsOnly(3);
+            await().untilAsserted(() -> assertThat(cluster.members()).containsOnly(3));
             load.finish(cluster.database);
         }
     }

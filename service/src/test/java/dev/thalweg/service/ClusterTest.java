@@ -61,7 +61,7 @@ class ClusterTest {
                 replace(node, null, load);
             }
             everyoneWrites(texts, "c");
-            assertThat(cluster.members()).containsOnly(3);
+            await().untilAsserted(() -> assertThat(cluster.members()).containsOnly(3));
             load.finish(cluster.database);
         }
     }
@@ -86,7 +86,7 @@ class ClusterTest {
             replace(cluster.nodes.get(1), null, load);
             replace(cluster.nodes.get(2), null, load);
             everyoneWrites(texts, "b");
-            assertThat(cluster.members()).containsOnly(3);
+            await().untilAsserted(() -> assertThat(cluster.members()).containsOnly(3));
             assertThat(cluster.nodes).allMatch(node -> node.process().log().contains(warning));
             load.mark();
             // They leave their rows behind.

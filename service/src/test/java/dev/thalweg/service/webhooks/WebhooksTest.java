@@ -131,7 +131,8 @@ class WebhooksTest {
                 service.ahead.addAndGet(Duration.ofHours(2).toMillis());
                 await().until(() -> receiver.calls(EventType.IDLE).size() == 1);
             }
-            assertThat(receiver.calls(EventType.EDITED)).hasSize(1);
+            // A delivery is repeated if the service stopped before it had stored the response.
+            assertThat(receiver.calls(EventType.EDITED).stream().map(Receiver.Call::id).distinct()).hasSize(1);
         }
     }
 
