@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 
-/** Signs tokens in the client. For development only, see {@link InsecureTokens}. */
+/** Signs tokens in the client. For development only: backends use {@link TokenIssuer}. */
 public final class InsecureTokenProvider implements TokenProvider {
     /** The key of tinylicious' tenant. */
     public static final String DEVELOPMENT_KEY = "12345";

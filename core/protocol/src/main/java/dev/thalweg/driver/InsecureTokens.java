@@ -1,21 +1,20 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Base64;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.CompactToken;
 import java.util.List;
 
 /**
  * Signs tokens with the key of a tenant. For development only: anyone with the key can open every document of the
- * tenant. The tokens are JWTs signed with HS256 (RFC 7515, RFC 7518) and are valid for one hour.
+ * tenant. The tokens are JWTs signed with HS256 (RFC 7515, RFC 7518) and are valid for one hour. Backends use
+ * {@code dev.thalweg.jvm.TokenIssuer}.
  */
 public final class InsecureTokens {
     private static final int LIFETIME_SECONDS = 3600;
-    private static final String HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
 
     private final byte[] key;
     private final JsonObject user;
@@ -55,11 +54,6 @@ public final class InsecureTokens {
     public String sign(String tenantId, String documentId, double nowMillis) {
         double now = Math.floor(nowMillis / 1000.0);
         TokenClaims claims = new TokenClaims(documentId, tenantId, scopes, user, now, now + LIFETIME_SECONDS);
-        String signed = encoded(Utf8.encode(HEADER)) + "." + encoded(Utf8.encode(claims.toJson().toJson()));
-        return signed + "." + encoded(Sha256.hmac(key, Utf8.encode(signed)));
-    }
-
-    private static String encoded(byte[] bytes) {
-        return Base64.encodeForUrl(bytes);
+        return CompactToken.sign(claims.toJson(), key);
     }
 }

@@ -79,12 +79,9 @@ public final class Tenants {
         return authority;
     }
 
+    /** Returns a key with at least the length that verifying requires. */
     private static byte[] filled(String key) {
-        return filled(Utf8.encode(key));
-    }
-
-    /** Returns a key with at least the length that signing and verifying require. */
-    static byte[] filled(byte[] bytes) {
+        byte[] bytes = Utf8.encode(key);
         return bytes.length >= FILLED ? bytes : Arrays.copyOf(bytes, FILLED);
     }
 

@@ -9,8 +9,10 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON web token in the compact serialization of RFC 7515, for platforms without a Java library for it. */
+/** A JSON web token in the compact serialization of RFC 7515. Works on all platforms. */
 public final class CompactToken implements TokenRules.Signed {
+    private static final String HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
+
     private final boolean supported;
     private final String payload;
     private final byte[] signedPart;
@@ -21,6 +23,13 @@ public final class CompactToken implements TokenRules.Signed {
         this.payload = payload;
         this.signedPart = signedPart;
         this.signature = signature;
+    }
+
+    /** Returns a token with these claims, signed with HS256 (RFC 7518). */
+    public static String sign(JsonObject claims, byte[] key) {
+        String signed = Base64.encodeForUrl(Utf8.encode(HEADER)) + "."
+                + Base64.encodeForUrl(Utf8.encode(claims.toJson()));
+        return signed + "." + Base64.encodeForUrl(Sha256.hmac(key, Utf8.encode(signed)));
     }
 
     /** Parses a token. Returns null if it is malformed or has no signature. */
