@@ -30,10 +30,10 @@ record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTyp
     private static final ServiceEndpoint NO_ENDPOINT = new ServiceEndpoint("", "", "", "none");
 
     /** Returns the settings for another kind of service, which has no URL. */
-    static ClientSettings of(ServiceFactory service, ChannelTypes types, SummaryPolicy summaries) {
+    static ClientSettings of(ServiceFactory service, ChannelTypes types, Client client,
+            @Nullable SummaryPolicy summaries) {
         return new ClientSettings(NO_ENDPOINT, (request, outcome) -> outcome.failed(
-                Failure.permanent(0, "this client has no tokens")), types, ContainerServices.WRITER, summaries,
-                service);
+                Failure.permanent(0, "this client has no tokens")), types, client, summaries, service);
     }
 
     /** Returns a copy whose provider can deliver tokens on any thread. */

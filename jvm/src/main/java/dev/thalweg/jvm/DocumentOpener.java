@@ -10,6 +10,7 @@ import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -219,7 +220,7 @@ final class DocumentOpener {
     }
 
     private DocumentUrl locateLocal(String nameOrUrl) {
-        if (settings.service() != null) {
+        if (settings.service() != null && !(settings.service() instanceof LocalFirstService)) {
             throw new IllegalStateException(
                     "this client opens no texts, tables or lists, because its service has no URL");
         }
@@ -246,7 +247,7 @@ final class DocumentOpener {
 
     private <T, C> SyncedDocument<T, C> local(DocumentUrl url, LocalContents<T, C> contents,
             @Nullable StoredDocument<C> stored) {
-        return kept(end -> new SyncedDocument<>(platform, url, settings.tokens(), contents, stored, end));
+        return kept(end -> new SyncedDocument<>(platform, url, settings, contents, stored, end));
     }
 
     /** Deletes the documents and the files of a folder. */

@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,9 +17,12 @@ final class EventLoop implements Timers {
     private final System.Logger log;
     private final ScheduledThreadPoolExecutor executor;
     /* The system clock is read once, so that the time never decreases. */
-    private final double origin = System.currentTimeMillis();
-    private final long started = System.nanoTime();
+    private final double origin;
+    private final long started;
+    /* The loop whose thread this one uses, or null if it has its own. */
+    private final @Nullable EventLoop owner;
     private volatile @Nullable Thread thread;
+    private volatile boolean ended;
     private volatile boolean warned;
 
     EventLoop(String name) {
@@ -27,6 +31,9 @@ final class EventLoop implements Timers {
 
     EventLoop(String name, System.Logger log) {
         this.log = log;
+        origin = System.currentTimeMillis();
+        started = System.nanoTime();
+        owner = null;
         executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread created = new Thread(task, name);
             created.setDaemon(true);
@@ -34,6 +41,24 @@ final class EventLoop implements Timers {
             return created;
         });
         executor.setRemoveOnCancelPolicy(true);
+    }
+
+    private EventLoop(EventLoop owner) {
+        this.owner = owner;
+        log = owner.log;
+        executor = owner.executor;
+        origin = owner.origin;
+        started = owner.started;
+    }
+
+    /** Returns a loop with the same thread and clock, which can end while this one continues. */
+    EventLoop share() {
+        return new EventLoop(this);
+    }
+
+    /** Returns whether tasks are waiting whose time has come. */
+    boolean hasDueTasks() {
+        return executor.getQueue().peek() instanceof Delayed next && next.getDelay(TimeUnit.NANOSECONDS) <= 0;
     }
 
     @Override
@@ -48,7 +73,8 @@ final class EventLoop implements Timers {
         }
         try {
             long nanos = (long) Math.min(delayMillis * 1e6, 9e18);
-            ScheduledFuture<?> future = executor.schedule(guarded(task), nanos, TimeUnit.NANOSECONDS);
+            ScheduledFuture<?> future = executor.schedule(guarded(owner == null ? task : unlessEnded(task)), nanos,
+                    TimeUnit.NANOSECONDS);
             return () -> future.cancel(false);
         } catch (RejectedExecutionException e) {
             return () -> {
@@ -93,7 +119,9 @@ final class EventLoop implements Timers {
     /** Runs a task after all earlier ones. Has no effect once the loop has ended. */
     void execute(Runnable task) {
         try {
-            executor.execute(guarded(task));
+            if (!ended) {
+                executor.execute(guarded(task));
+            }
         } catch (RejectedExecutionException e) {
             log.log(System.Logger.Level.DEBUG, "the client is closed, a task was dropped");
         }
@@ -101,17 +129,28 @@ final class EventLoop implements Timers {
 
     /** Returns whether the current thread is this loop. */
     boolean inside() {
-        return Thread.currentThread() == thread;
+        return owner == null ? Thread.currentThread() == thread : owner.inside();
     }
 
     boolean ended() {
-        return executor.isShutdown();
+        return ended || executor.isShutdown();
     }
 
     /** Rejects new tasks and cancels all timers. */
     void end() {
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        executor.shutdown();
+        ended = true;
+        if (owner == null) {
+            executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+            executor.shutdown();
+        }
+    }
+
+    private Runnable unlessEnded(Runnable task) {
+        return () -> {
+            if (!ended) {
+                task.run();
+            }
+        };
     }
 
     private Runnable guarded(Runnable task) {

@@ -37,15 +37,26 @@ public final class JvmPlatform implements AutoCloseable {
     static final Failure CLOSED = Failure.permanent(0, "the client was closed");
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    private final EventLoop loop = new EventLoop("thalweg-" + COUNT.incrementAndGet());
+    private final EventLoop loop;
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
     /* The open sockets, each with a future that completes when it has ended. Used on the event loop only. */
     private final Map<JvmSocket, CompletableFuture<@Nullable Void>> sockets = new HashMap<>();
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
     /* Each fails a future that is not completed when the platform is closed. */
     private final Set<Runnable> pending = ConcurrentHashMap.newKeySet();
-    private final JvmHttp requests = new JvmHttp(http, loop);
-    private final Platform platform = new Platform(loop, new JvmIds(), this::open, requests);
+    private final JvmHttp requests;
+    private final Platform platform;
+
+    /** Creates a platform with a thread of its own. */
+    public JvmPlatform() {
+        this(new EventLoop("thalweg-" + COUNT.incrementAndGet()));
+    }
+
+    JvmPlatform(EventLoop loop) {
+        this.loop = loop;
+        requests = new JvmHttp(http, loop);
+        platform = new Platform(loop, new JvmIds(), this::open, requests);
+    }
 
     /** Returns the interfaces for the core. */
     public Platform platform() {

@@ -9,6 +9,7 @@ import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -66,17 +67,22 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     /** @param stored null for a document in memory */
-    SyncedDocument(JvmPlatform platform, DocumentUrl url, TokenProvider provider, LocalContents<T, C> contents,
+    SyncedDocument(JvmPlatform platform, DocumentUrl url, ClientSettings settings, LocalContents<T, C> contents,
             @Nullable StoredDocument<C> stored, Runnable onEnd) {
         super(platform, url.documentId(), contents.value(), onEnd);
         this.contents = contents;
         this.stored = stored;
-        tokens = new Tickets(provider);
+        tokens = new Tickets(settings.tokens());
+        Link.Transport transport;
+        if (settings.service() instanceof LocalFirstService service) {
+            tokens.user = service.userName();
+            transport = service.transport(url.documentId());
+        } else {
+            transport = ServiceLink.transport(platform.platform(), url.endpoint().ordererUrl(), tokens,
+                    new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false));
+        }
         ephemeral = new EphemeralStore(contents.replica().agent());
-        open = new OpenDocument<>(contents.replica(), stored, ephemeral,
-                ServiceLink.transport(platform.platform(), url.endpoint().ordererUrl(), tokens,
-                        new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false)),
-                new Changes());
+        open = new OpenDocument<>(contents.replica(), stored, ephemeral, transport, new Changes());
         session = open.link();
         contents.attach(platform.strict().timers()::requireThread, open::allowsEdits, () -> {
             if (!applying) {

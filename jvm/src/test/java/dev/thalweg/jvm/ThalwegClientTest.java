@@ -25,8 +25,7 @@ class ThalwegClientTest {
                     .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("by id");
             assertThatThrownBy(() -> client.openText("minutes")).isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("no texts");
-            assertThatThrownBy(() -> client.versions("gauges").get(20, TimeUnit.SECONDS)).cause()
-                    .hasMessageContaining("does not list earlier versions");
+            assertThat(client.versions("gauges").get(20, TimeUnit.SECONDS)).isNotEmpty();
             assertThat(one.id()).isEqualTo("gauges");
         }
     }

@@ -2,6 +2,7 @@ package dev.thalweg.loopback;
 
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -38,6 +39,7 @@ final class LoopbackDocument {
     private final SummaryStore store;
     private final Map<String, LoopbackConnection> connections = new LinkedHashMap<>();
     private final List<SequencedMessage> log = new ArrayList<>();
+    private final List<SummaryVersion> versions = new ArrayList<>();
     private Scribe scribe;
     private Sequencer sequencer;
     private @Nullable Subscription noopTimer;
@@ -48,6 +50,7 @@ final class LoopbackDocument {
         this.store = store;
         this.scribe = scribe;
         this.sequencer = new Sequencer(service.options.limits());
+        addVersion();
     }
 
     List<SequencedMessage> log() {
@@ -163,6 +166,34 @@ final class LoopbackDocument {
         }
     }
 
+    /** Returns the accepted summaries, latest first. */
+    List<SummaryVersion> versions(int count) {
+        List<SummaryVersion> latest = new ArrayList<>();
+        for (int i = versions.size() - 1; i >= 0 && latest.size() < count; i--) {
+            latest.add(versions.get(i));
+        }
+        return latest;
+    }
+
+    void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
+        try {
+            for (SummaryVersion known : versions) {
+                if (known.id().equals(version)) {
+                    outcome.succeeded(
+                            new StoredSummary(version, store.readWithoutAttachments(store.commit(version).tree())));
+                    return;
+                }
+            }
+            outcome.succeeded(null);
+        } catch (ProtocolException missing) {
+            outcome.failed(Failure.permanent(500, "cannot read the summary: " + missing.getMessage()));
+        }
+    }
+
+    private void addVersion() {
+        versions.add(new SummaryVersion(scribe.latest(), service.timers.now(), scribe.summarySequenceNumber()));
+    }
+
     void upload(SummaryNode.Tree tree, @Nullable String parent, Outcome<String> outcome) {
         try {
             outcome.succeeded(store.write(tree, parent));
@@ -215,6 +246,9 @@ final class LoopbackDocument {
         int reference = summarize.referenceSequenceNumber();
         Scribe.Answer answer = scribe.summarize(summarize,
                 reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
+        if (answer.accepted()) {
+            addVersion();
+        }
         return record(sequencer.system(answer.type(), answer.contents(), service.timers.now()));
     }
 

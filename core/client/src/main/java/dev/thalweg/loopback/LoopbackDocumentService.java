@@ -4,6 +4,7 @@ import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
@@ -41,6 +42,16 @@ final class LoopbackDocumentService implements DocumentService {
     @Override
     public void latestSummary(Outcome<@Nullable StoredSummary> outcome) {
         request(outcome, (document, response) -> document.latestSummary(response));
+    }
+
+    @Override
+    public void versions(int count, Outcome<List<SummaryVersion>> outcome) {
+        request(outcome, (document, response) -> response.succeeded(document.versions(count)));
+    }
+
+    @Override
+    public void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
+        request(outcome, (document, response) -> document.summary(version, response));
     }
 
     @Override

@@ -1,0 +1,13 @@
+package dev.thalweg.jvm.internal;
+
+import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.sync.internal.Link;
+
+/** One client's access to a service without a URL that also has local-first documents. */
+public interface LocalFirstService extends ServiceFactory {
+    /** Returns the transport to a document. Called on the client's thread. */
+    Link.Transport transport(String name);
+
+    /** Returns the name that other clients see in the presence of a document, or an empty text. */
+    String userName();
+}
