@@ -240,6 +240,8 @@ export interface DocumentVersion {
  */
 export class ThalwegClient {
     constructor(options: ClientOptions);
+    /** Starts a service for tests, which has any number of clients and uses no server or socket. */
+    static inMemory(): InMemoryService;
     /**
      * Opens a document, or creates it if it does not exist. It connects automatically. Without a schema, it has one
      * {@link SharedMap}, named `root`.
@@ -282,6 +284,43 @@ export class ThalwegClient {
      * initial object of the schema.
      */
     getContainer<S extends ContainerSchema>(id: string, schema: S, options?: WaitOptions): Promise<Container<S>>;
+}
+
+/**
+ * A service for tests, with the sequencer of the real one. Its documents last as long as this object.
+ *
+ * ```ts
+ * const service = ThalwegClient.inMemory();
+ * const ada = await service.client("Ada").open("poll");
+ * const bob = await service.client("Bob").open("poll");
+ * ada.initialObjects.root.set("lunch", "soup");
+ * await service.settled();
+ * bob.initialObjects.root.get("lunch"); // "soup"
+ * service.close();
+ * ```
+ */
+export class InMemoryService {
+    private constructor();
+    /**
+     * Returns a new client. It opens documents by their ids, and cannot list them.
+     *
+     * @param user an object with an `id`, or a text that is both `id` and `name`
+     */
+    client(
+        user: string | { readonly id: string; readonly [name: string]: JsonValue },
+        options?: Pick<ClientOptions, "mode" | "summaries">,
+    ): ThalwegClient;
+    /** Holds back what a client sends and receives, or what all existing ones do. Nothing is lost. */
+    pause(client?: ThalwegClient): void;
+    /** Ends the pause of a client, or of all. */
+    resume(client?: ThalwegClient): void;
+    /**
+     * Resolves when everything is delivered that is not held back, including the edits that listeners make in response.
+     * It does not wait for what clients delay, such as summaries and presence updates.
+     */
+    settled(): Promise<void>;
+    /** Disposes of the documents of all clients, so that no timer keeps the process running. */
+    close(): void;
 }
 
 export type ConnectionState = "disconnected" | "connecting" | "catchingUp" | "connected" | "closed";

@@ -13,9 +13,11 @@ import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
 import java.util.ArrayList;
@@ -38,6 +40,8 @@ public final class JsClient {
     private final TokenProvider tokens;
     private final Client client;
     private final JSObject summaries;
+    /** Replaces the service at the endpoint, or null. */
+    final JsInMemory.@Nullable Access memory;
 
     /** Creates a client. It sends nothing until a document is attached or loaded. */
     @JSExport
@@ -48,6 +52,23 @@ public final class JsClient {
         tokens = new JsTokens(Js.member(options, "tokenProvider"));
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
+        memory = null;
+    }
+
+    JsClient(JsInMemory.Access memory, Platform platform, JsonObject user, JSObject options) {
+        this.memory = memory;
+        this.platform = platform;
+        endpoint = new ServiceEndpoint("", "", "", "none");
+        tokens = (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts"));
+        client = client(Js.optionalText(Js.member(options, "mode"), "mode")).granted(user, List.of());
+        summaries = Js.member(options, "summaries");
+    }
+
+    /** Starts a service for tests. */
+    @JSExport
+    public static JsInMemory inMemory() {
+        Errors.install();
+        return new JsInMemory();
     }
 
     /** Opens a document by its id or URL, or creates it. */
@@ -232,7 +253,11 @@ public final class JsClient {
     }
 
     private JsContainer wrap(Container container, Structures.Schema schema) {
-        return new JsContainer(container, platform, schema.typed());
+        JsContainer made = new JsContainer(container, platform, schema.typed());
+        if (memory != null) {
+            memory.opened(made);
+        }
+        return made;
     }
 
     private ServiceEndpoint endpoint() {
@@ -244,9 +269,13 @@ public final class JsClient {
 
     /** @param summarizes whether documents are summarized unless the client's options say otherwise */
     private ContainerServices services(ServiceEndpoint at, boolean summarizes) {
-        ContainerServices plain = new ContainerServices(new SocketIoServiceFactory(platform, at, tokens),
+        if (memory != null && !at.ordererUrl().isEmpty()) {
+            throw new IllegalArgumentException("a client of an in-memory service opens documents by id, not by URL");
+        }
+        ContainerServices plain = new ContainerServices(
+                memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory.service(),
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
-        boolean wanted = Js.missing(summaries) ? summarizes && client.equals(ContainerServices.WRITER)
+        boolean wanted = Js.missing(summaries) ? summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
                 : truthy(summaries);
         return wanted ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;
     }

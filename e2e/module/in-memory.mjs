@@ -1,0 +1,85 @@
+// Uses ThalwegClient.inMemory(), and must end by itself. Prints the name of each part that works.
+// usage: node in-memory.mjs MODULE
+import assert from "node:assert/strict";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+
+globalThis.fetch = () => assert.fail("a request was sent");
+globalThis.WebSocket = undefined;
+const { SharedCounter, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
+const schema = { initialObjects: { votes: SharedCounter, ...(SharedString && { text: SharedString }) } };
+const service = ThalwegClient.inMemory();
+const ada = service.client("Ada");
+const bob = service.client({ id: "b", name: "Bob" });
+// Both create the document at the same time.
+const [hers, his] = await Promise.all([ada.open("poll", schema), bob.open("poll", schema)]);
+const votes = () => [hers, his].map((poll) => poll.initialObjects.votes.value);
+
+const stop = his.on("changed", async () => {
+    await Promise.resolve();
+    if (his.initialObjects.votes.value === 1) his.initialObjects.votes.increment(10);
+});
+hers.initialObjects.votes.increment(1);
+await Promise.all([service.settled(), service.settled()]);
+assert.deepEqual(votes(), [11, 11]);
+stop();
+console.log("settled");
+
+for (const paused of [bob, undefined]) {
+    const [before] = votes();
+    service.pause(paused);
+    hers.initialObjects.votes.increment(1);
+    his.initialObjects.votes.increment(2);
+    hers.initialObjects.text?.insertText(0, "a");
+    his.initialObjects.text?.insertText(0, "b");
+    await service.settled();
+    assert.deepEqual(votes(), [before + 1, before + 2]);
+    assert.deepEqual([hers.dirty, his.dirty], [paused === undefined, true]);
+    service.resume(paused);
+    await service.settled();
+    assert.deepEqual(votes(), [before + 3, before + 3]);
+    assert.equal(hers.initialObjects.text?.getText(), his.initialObjects.text?.getText());
+}
+console.log("paused");
+
+his.disconnect();
+his.initialObjects.votes.increment(100);
+his.connect();
+await service.settled();
+assert.deepEqual(votes(), [117, 117]);
+assert.deepEqual(hers.audience.members().map((member) => member.user.name).sort(), ["Ada", "Bob"]);
+const reader = await service.client("Cy", { mode: "read" }).open("poll", schema);
+assert.equal(reader.initialObjects.votes.value, 117);
+assert.throws(() => reader.initialObjects.votes.increment(1));
+console.log("users");
+
+const created = await ada.create(schema, { initialize: (objects) => objects.votes.increment(5) });
+const version = (await bob.versions(created.id)).at(-1);
+assert.ok(version.time instanceof Date);
+assert.equal((await bob.openVersion(created.id, version.id, schema)).initialObjects.votes.value, 5);
+assert.equal((await bob.open(await bob.copy(created.id, version.id), schema)).initialObjects.votes.value, 5);
+const bytes = Uint8Array.of(0, 255, 128);
+const handle = await hers.uploadBlob(bytes);
+await service.settled();
+assert.deepEqual(await his.readBlob(handle), bytes);
+console.log("stored");
+
+const other = ThalwegClient.inMemory();
+await assert.rejects(other.client("Ada").getContainer("poll", schema), { status: 404 });
+await assert.rejects(ada.open("thalweg://localhost/tenant/poll"), /by id/);
+await assert.rejects(ada.documents(), /no accounts/);
+assert.throws(() => other.pause(ada), /client of this service/);
+assert.throws(() => other.resume("Ada"), /client of this service/);
+assert.throws(() => other.client({ name: "Ada" }), /with an id/);
+console.log("refused");
+
+other.close();
+service.pause(bob);
+his.initialObjects.votes.increment(1);
+const waiting = [his.synced()].map((promise) => assert.rejects(promise, /closed/));
+service.close();
+await Promise.all(waiting);
+assert.equal(hers.disposed, true);
+assert.throws(() => service.client("Dan"), /closed/);
+await assert.rejects(ada.open("poll", schema), /closed/);
+console.log("closed");
