@@ -1,8 +1,8 @@
 // Checks of values that other users have written, before they reach the page.
 
-const LINK_SCHEMES = new Set(["http", "https", "mailto", "tel"]);
+const LINK_SCHEMES = new Set(["http", "https", "mailto", "tel", "ftp"]);
 const IMAGE_SCHEMES = new Set(["http", "https"]);
-const RASTER_IMAGE = /^data:image\/(?:png|gif|jpeg|webp);base64,/i;
+const RASTER_IMAGE = /^data:image\/(?:png|gif|jpeg|webp|avif)[;,]/i;
 
 /** Returns a URL if it is relative or its scheme cannot run a script, and else undefined. */
 export function safeUrl(url: unknown, use: "link" | "image" = "link"): string | undefined {
