@@ -42,6 +42,7 @@
     <module>jvm/journals</module>
     <module>jvm/cluster</module>
     <module>server</module>
+    <module>service/embedded</module>
     <module>e2e/released</module>
     <module>server-stub</module>
     <module>service</module>
@@ -285,6 +286,11 @@
         <groupId>tools.jackson.jr</groupId>
         <artifactId>jackson-jr-objects</artifactId>
         <version>${jackson-jr.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -25,6 +25,10 @@
       <artifactId>thalweg-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-embedded</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>

@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.storage.DocumentKey;
@@ -52,6 +53,12 @@ public interface ServerMonitor {
      * @param sequenceNumber that of the last one
      */
     default void sequenced(DocumentKey document, int sequenceNumber) {}
+
+    /**
+     * Called after edits of a document of either kind were persisted, in their order. In a cluster, it is called on the
+     * node that owns the document.
+     */
+    default void edited(DocumentEdited edits) {}
 
     /**
      * Called after a summary of a service document was accepted.

@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.storage.DocumentKey;
@@ -42,6 +43,11 @@ record ServerMonitors(List<ServerMonitor> monitors) implements ServerMonitor {
     @Override
     public void sequenced(DocumentKey document, int sequenceNumber) {
         all(monitor -> monitor.sequenced(document, sequenceNumber));
+    }
+
+    @Override
+    public void edited(DocumentEdited edits) {
+        all(monitor -> monitor.edited(edits));
     }
 
     @Override

@@ -4,11 +4,11 @@ import static dev.thalweg.service.CommandResult.ends;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.accounts.Database;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.postgres.internal.OtherServices;
 import dev.thalweg.service.retention.Retention;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.replication.MemoryJournal;
@@ -12,8 +14,6 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

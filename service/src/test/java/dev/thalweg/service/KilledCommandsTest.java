@@ -3,11 +3,11 @@ package dev.thalweg.service;
 import static dev.thalweg.service.CommandResult.ends;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Files;

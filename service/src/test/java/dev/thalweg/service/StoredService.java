@@ -1,6 +1,8 @@
 package dev.thalweg.service;
 
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
@@ -15,8 +17,6 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.Database;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.service.retention.ServiceSummaries;
 import java.io.IOException;

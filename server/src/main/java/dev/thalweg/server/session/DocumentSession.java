@@ -7,6 +7,7 @@ import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Recipients;
 import dev.thalweg.protocol.Scopes;
@@ -15,6 +16,7 @@ import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
+import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
@@ -159,7 +161,13 @@ final class DocumentSession {
         double now = context.now();
         for (DocumentMessage message : messages) {
             switch (sequencer.ticket(member.clientId(), message, now)) {
-                case Ticket.Sequenced sequenced -> append(sequenced.message());
+                case Ticket.Sequenced sequenced -> {
+                    if (sequenced.message().type() == MessageType.OP) {
+                        gathering.editedBy(Credential.user(member.client().user()),
+                                sequenced.message().sequenceNumber());
+                    }
+                    append(sequenced.message());
+                }
                 case Ticket.Duplicate duplicate -> {
                 }
                 case Ticket.Absorbed absorbed -> armNoop();
@@ -303,6 +311,7 @@ final class DocumentSession {
         fanout.send(batch.frames(key.documentId()));
         if (batch.operations() > 0) {
             context.monitor().broadcast(key, batch.operations(), System.nanoTime() - batch.started());
+            context.monitor().edited(batch.edits(key, context.now()));
         }
         context.monitor().sequenced(key, batch.lastSequenceNumber());
         if (batch.ref() != null) {

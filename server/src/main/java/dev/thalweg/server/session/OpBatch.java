@@ -1,12 +1,17 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.json.JsonWriter;
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.wire.ServerFrames;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +26,8 @@ final class OpBatch {
 
     private final List<LoggedMessage> messages = new ArrayList<>();
     private final List<SequencedMessage> summaries = new ArrayList<>();
+    private final Set<String> editors = new HashSet<>(2);
+    private int lastEdit;
     private @Nullable String ref;
     private int characters;
     private int operations;
@@ -40,6 +47,18 @@ final class OpBatch {
         if (message.type() == MessageType.SUMMARIZE) {
             summaries.add(message);
         }
+    }
+
+    /** Notes who has made an operation of this batch. */
+    void editedBy(String user, int sequenceNumber) {
+        editors.add(user);
+        lastEdit = sequenceNumber;
+    }
+
+    /** Describes the operations of clients. */
+    DocumentEdited edits(DocumentKey document, double now) {
+        return new DocumentEdited(document.tenantId(), document.documentId(), false, editors, lastEdit,
+                Instant.ofEpochMilli((long) now));
     }
 
     /** Sets the commit that becomes the latest summary when this batch is written. */

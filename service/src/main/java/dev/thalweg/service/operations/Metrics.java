@@ -1,5 +1,6 @@
 package dev.thalweg.service.operations;
 
+import dev.thalweg.embedded.internal.ServiceMeters;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.TokenError;
@@ -10,7 +11,6 @@ import dev.thalweg.service.retention.ServiceSummaries;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -19,9 +19,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,20 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class Metrics implements ServerMonitor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
 
-    /* The buckets of histograms in milliseconds. */
-    private static final Duration[] BUCKETS = {ms(1), ms(2), ms(5), ms(10), ms(20), ms(50), ms(100), ms(200), ms(500),
-        ms(1000), ms(2000), ms(5000), ms(15_000)};
-
     private final PrometheusMeterRegistry registry = newRegistry();
     private final JvmGcMetrics collections = new JvmGcMetrics();
-    private final Counter operations = registry.counter("thalweg.operations");
-    private final Timer latency = histogram("thalweg.broadcast.latency");
-    private final Timer writes = histogram("thalweg.store.write");
-    private final Counter writeFailures = registry.counter("thalweg.store.failures");
-    private final Counter deletedOperations = registry.counter("thalweg.deleted", "kind", "operations");
-    private final Counter deletedSummaries = registry.counter("thalweg.deleted", "kind", "summaries");
-    private final Counter deletedObjects = registry.counter("thalweg.deleted", "kind", "objects");
-    private final Counter documentFailures = registry.counter("thalweg.document.failures");
+    private final ServiceMeters meters = new ServiceMeters(registry);
     private final Counter deliveries = registry.counter("thalweg.webhook.deliveries");
     private final Counter deliveryFailures = registry.counter("thalweg.webhook.failures");
     private final AtomicLong waiting = new AtomicLong();
@@ -67,27 +54,14 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
         return created;
     }
 
-    private static Duration ms(long millis) {
-        return Duration.ofMillis(millis);
-    }
-
-    private Timer histogram(String name) {
-        return Timer.builder(name).serviceLevelObjectives(BUCKETS).register(registry);
-    }
-
     /** Adds the metrics of a started service. */
     public void observe(ThalwegServer server) {
-        gauge("thalweg.clients", server, ThalwegServer::clients);
-        gauge("thalweg.documents", server, ThalwegServer::documents);
-        gauge("thalweg.localfirst.documents", server, started -> started.syncDocuments().size());
-        gauge("thalweg.certificate.expires", server, ThalwegServer::certificateExpires);
-        gauge("thalweg.store.full", server, started -> started.full() == null ? 0 : 1);
+        meters.observe(server);
     }
 
     /** Adds the metrics of a started service that also writes summaries. */
     public void observe(ThalwegServer server, ServiceSummaries summaries) {
-        observe(server);
-        Gauge.builder("thalweg.documents.waiting", summaries, writing -> writing.waiting().size()).register(registry);
+        meters.observe(server, summaries);
     }
 
     /** Adds the metrics of a cluster. */
@@ -97,55 +71,29 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
         FunctionCounter.builder("thalweg.cluster.handovers", cluster, ServiceCluster::handovers).register(registry);
     }
 
-    private void gauge(String name, ThalwegServer server, ToDoubleFunction<ThalwegServer> value) {
-        Gauge.builder(name, server, value).register(registry);
-    }
-
     @Override
     public void broadcast(DocumentKey document, int count, long nanos) {
-        operations.increment(count);
-        latency.record(Duration.ofNanos(nanos));
+        meters.broadcast(document, count, nanos);
     }
 
     @Override
     public void stored(long nanos, boolean succeeded) {
-        writes.record(Duration.ofNanos(nanos));
-        if (!succeeded) {
-            writeFailures.increment();
-        }
+        meters.stored(nanos, succeeded);
     }
 
     /** Called after old data was deleted. */
     public void deleted(Deleted data) {
-        deletedOperations.increment((double) data.operations());
-        deletedSummaries.increment((double) data.summaries());
-        deletedObjects.increment((double) data.objects());
+        meters.deleted(data);
     }
 
     @Override
     public void refused(TokenError reason) {
-        registry.counter("thalweg.tokens.refused", "reason", label(reason)).increment();
-    }
-
-    private static String label(TokenError reason) {
-        return switch (reason) {
-            case TokenError.Missing missing -> "missing";
-            case TokenError.Expired expired -> "expired";
-            case TokenError.NotYetValid early -> "not-yet-valid";
-            case TokenError.BadSignature signature -> "signature";
-            case TokenError.UnknownTenant tenant -> "unknown-tenant";
-            case TokenError.WrongTenant tenant -> "wrong-tenant";
-            case TokenError.WrongDocument document -> "wrong-document";
-            case TokenError.MissingScope scope -> "scope";
-            case TokenError.Malformed malformed -> "malformed";
-            case TokenError.InvalidClaim claim -> "malformed";
-            case TokenError.MissingExpiry expiry -> "malformed";
-        };
+        meters.refused(reason);
     }
 
     @Override
     public void failed(DocumentKey document, String message, Throwable cause) {
-        documentFailures.increment();
+        meters.failed(document, message, cause);
         LOG.atError().setCause(cause).addKeyValue("tenant", document.tenantId())
                 .addKeyValue("document", document.documentId()).log(message);
     }

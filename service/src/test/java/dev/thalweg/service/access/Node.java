@@ -3,6 +3,7 @@ package dev.thalweg.service.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -18,7 +19,6 @@ import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.console.Console;
 import dev.thalweg.service.internal.ApiDocument;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.levee.Levee;
 import dev.thalweg.service.levee.LeveeAccounts;
 import dev.thalweg.service.operations.Metrics;

@@ -2,6 +2,7 @@ package dev.thalweg.service.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
@@ -10,7 +11,6 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.service.copy.internal.DocumentReader;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.ProtocolState;

@@ -43,7 +43,8 @@ class ModuleDependenciesTest {
             Map.entry("jvm/cluster", Set.of("core/base", "core/replication")),
             Map.entry("server", Set.of("core/base", "core/protocol", "core/replication", "core/localfirst", "jvm")),
             Map.entry("server-stub", and("server", "jvm")),
-            Map.entry("service", and("server", "jvm", "jvm/journals")),
+            Map.entry("service/embedded", and("server", "jvm", "jvm/journals")),
+            Map.entry("service", and("server", "jvm", "jvm/journals", "service/embedded")),
             Map.entry("samples", and("jvm")),
             Map.entry("samples/game", and("jvm", "server")),
             Map.entry("samples/notes", and("browser")),
@@ -53,7 +54,7 @@ class ModuleDependenciesTest {
             Map.entry("tools/shrink", Set.of()),
             Map.entry("tools/bench",
                     and("tools/fakes", "tools/testkit", "jvm", "jvm/journals", "server", "server-stub",
-                            "service")));
+                            "service/embedded", "service")));
 
     static final JavaClasses CLASSES = new ClassFileImporter().importPaths(ARROWS.keySet().stream()
             .map(module -> ROOT.resolve(module).resolve("target/classes")).filter(Files::isDirectory)

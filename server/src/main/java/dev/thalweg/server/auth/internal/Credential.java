@@ -51,7 +51,12 @@ public record Credential(TokenClaims claims, @Nullable ByteBuffer key, String se
 
     /** Returns the id of the user of a token. An id that is a number is returned as in JSON. */
     public static String user(TokenClaims claims) {
-        JsonValue id = claims.user().get("id");
+        return user(claims.user());
+    }
+
+    /** Returns the id in the claim {@code user}. */
+    public static String user(JsonObject user) {
+        JsonValue id = user.get("id");
         return id == null ? "" : id instanceof JsonString text ? text.value() : id.toJson();
     }
 

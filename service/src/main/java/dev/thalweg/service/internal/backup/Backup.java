@@ -1,12 +1,12 @@
 package dev.thalweg.service.internal.backup;
 
+import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.service.copy.internal.Streams;
-import dev.thalweg.service.internal.DataFolder;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

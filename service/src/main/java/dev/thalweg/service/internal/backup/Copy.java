@@ -1,13 +1,13 @@
 package dev.thalweg.service.internal.backup;
 
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.copy.DocumentComparison;
 import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.copy.internal.Streams;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.backup;
 
+import dev.thalweg.embedded.internal.DataFolder;
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -7,7 +8,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.internal.DataFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

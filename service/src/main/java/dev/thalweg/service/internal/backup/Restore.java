@@ -1,5 +1,7 @@
 package dev.thalweg.service.internal.backup;
 
+import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
@@ -9,8 +11,6 @@ import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.copy.internal.Streams;
-import dev.thalweg.service.internal.DataFolder;
-import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresStore;
 import dev.thalweg.service.postgres.internal.OtherServices;

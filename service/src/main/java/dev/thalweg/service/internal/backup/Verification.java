@@ -1,10 +1,10 @@
 package dev.thalweg.service.internal.backup;
 
+import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.copy.internal.Streams;
-import dev.thalweg.service.internal.Place;
 import java.io.IOException;
 import java.sql.SQLException;
 

@@ -1,9 +1,9 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.service.operations.Logs;
 import dev.thalweg.service.postgres.internal.PostgresUrl;

@@ -1,5 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.Shutdown;
+import dev.thalweg.embedded.internal.Shutdown.Part;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
@@ -9,8 +11,6 @@ import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.console.ConnectedClients;
 import dev.thalweg.service.console.Console;
 import dev.thalweg.service.console.internal.OtherNodes;
-import dev.thalweg.service.internal.Shutdown;
-import dev.thalweg.service.internal.Shutdown.Part;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
-import dev.thalweg.service.internal.DataFolder;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.SQLException;

@@ -1,13 +1,13 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.copy.internal.AccountTables;
-import dev.thalweg.service.internal.DataFolder;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DataFolder;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -7,7 +8,6 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.DocumentObject;
 import dev.thalweg.service.copy.StoredDocument;
-import dev.thalweg.service.internal.DataFolder;
 import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.service.internal.backup.Snapshot;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.internal.Place;
 import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.service.internal.backup.Restore;
 import java.io.IOException;

@@ -1,8 +1,5 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.service.operations.Metrics;
-import dev.thalweg.service.retention.Retention;
 import dev.thalweg.service.settings.internal.Quantities;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +11,12 @@ final class RetentionArguments {
     private @Nullable String retention;
 
     /**
-     * Checks the option.
+     * Returns the age at which data is deleted, or null for never.
      *
-     * @throws IllegalArgumentException if it is invalid
+     * @throws IllegalArgumentException if the option is invalid
      */
-    void check() {
-        var unused = time();
-    }
-
-    private @Nullable Duration time() {
+    @Nullable
+    Duration time() {
         if (retention == null || retention.equals("forever")) {
             return null;
         }
@@ -33,12 +27,5 @@ final class RetentionArguments {
                             + retention + "'");
         }
         return Duration.ofMillis(millis);
-    }
-
-    /** Starts to delete old data. Closing the result ends this. */
-    AutoCloseable start(ManagedStore store, Metrics metrics) {
-        Duration time = time();
-        return time == null ? () -> {
-        } : Retention.start(store, time, System::currentTimeMillis, metrics::deleted);
     }
 }

@@ -1,38 +1,28 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.byzantine.ByzantineLimits;
-import dev.thalweg.byzantine.EntryCheck;
-import dev.thalweg.jvm.journal.BlockingJournal;
-import dev.thalweg.jvm.journal.QueuedJournal;
-import dev.thalweg.jvm.signing.JvmSignatures;
-import dev.thalweg.replication.MemoryJournal;
-import dev.thalweg.server.Limit;
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.ServiceParts;
+import dev.thalweg.embedded.internal.Shutdown;
+import dev.thalweg.embedded.internal.Shutdown.Part;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.cli.ServiceOptions;
 import dev.thalweg.server.http.EventLoops;
-import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.internal.ApiDocument;
-import dev.thalweg.service.internal.Place;
-import dev.thalweg.service.internal.Shutdown;
-import dev.thalweg.service.internal.Shutdown.Part;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.levee.Levee;
 import dev.thalweg.service.levee.LeveeAccounts;
 import dev.thalweg.service.operations.IdleMemory;
 import dev.thalweg.service.operations.Metrics;
 import dev.thalweg.service.operations.Operations;
 import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.internal.OtherServices;
-import dev.thalweg.service.retention.ServiceSummaries;
 import dev.thalweg.service.webhooks.WebhookOptions;
 import dev.thalweg.service.webhooks.Webhooks;
 import java.io.IOException;
@@ -44,7 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -145,12 +134,13 @@ public final class ServiceCommand {
         WebhookOptions hooks;
         InetSocketAddress observers;
         Duration draining;
+        Duration kept;
         ClusterSettings nodes;
         try {
             audit.configure(operations.format());
             observers = operations.address();
             draining = operations.drainTime();
-            retention.check();
+            kept = retention.time();
             postgres = database == null ? null : login.settings(database);
             if (postgres != null && (options.memory() || options.data() != null)) {
                 throw new IllegalArgumentException("--database cannot be combined with --data or --memory");
@@ -169,9 +159,7 @@ public final class ServiceCommand {
             if (configured || noDevelopmentTenant) {
                 options.withoutDevelopmentTenant();
             }
-            settings = options.settings(
-                    new EntryCheck(JvmSignatures.VERIFIER, JvmSignatures.HASHING, ByzantineLimits.DEFAULT))
-                    .withTls(operations.tls());
+            settings = options.settings(ServiceParts.ENTRIES).withTls(operations.tls());
             settings = leveeResponses ? settings.withLeveeResponses() : settings;
             options.notices(false).forEach(operations::tell);
         } catch (IllegalArgumentException e) {
@@ -184,10 +172,9 @@ public final class ServiceCommand {
             shutdown.add(Part.METRICS, metrics);
             Operations endpoint = operations.start(observers, metrics);
             shutdown.add(Part.OPERATIONS, endpoint);
-            ServiceSummaries summaries = new ServiceSummaries(ServiceSummaries.Times.of(settings.limits()));
             IdleMemory memory = new IdleMemory();
             shutdown.add(Part.IDLE_MEMORY, memory);
-            settings = settings.withMonitor(ServerMonitor.of(List.of(metrics, summaries, memory)))
+            settings = settings.withMonitor(ServerMonitor.of(List.of(metrics, memory)))
                     .withEndpoint(ApiDocument.PATH, new ApiDocument());
             ServiceCluster node = null;
             if (nodes != null) {
@@ -198,23 +185,25 @@ public final class ServiceCommand {
                 metrics.observe(node);
                 settings = settings.withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
             }
-            Started started = options.memory() ? startInMemory(settings)
-                    : start(settings, postgres, users, hooks, metrics, shutdown);
-            ThalwegServer server = started.server;
-            shutdown.add(Part.SERVER, server);
-            shutdown.add(Part.RETENTION, retention.start(started.store, metrics));
-            summaries.start(server, started.store);
-            shutdown.add(Part.SUMMARIES, summaries);
-            metrics.observe(server, summaries);
+            Storage storage = options.memory() ? null
+                    : postgres == null ? Storage.folder(options.folder()) : Storage.database(postgres);
+            ServiceParts parts = storage == null ? ServiceParts.inMemory(shutdown, settings.limits())
+                    : ServiceParts.on(storage, shutdown, settings.limits(), cluster.enabled(), console::read);
+            settings = Levee.addTo(settings);
+            if (storage != null && users != null) {
+                settings = withAccounts(settings, storage, users, hooks, metrics, shutdown);
+            }
+            ThalwegServer server = parts.start(settings, kept, metrics::deleted);
+            metrics.observe(server, parts.summaries());
             console.started(server);
             shutdown.add(Part.READINESS, endpoint::stopping);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 shutdown.add(Part.CLIENTS, () -> drain(server, draining));
                 shutdown.run();
             }, "thalweg-stop"));
-            if (node != null && started.tables != null) {
-                console.share(started.tables, node::nodes);
-                node.join(started.tables).toCompletableFuture().join();
+            if (node != null && storage != null) {
+                console.share(storage.tables(), node::nodes);
+                node.join(storage.tables()).toCompletableFuture().join();
             }
             endpoint.ready();
             System.out.println(server.address());
@@ -227,43 +216,17 @@ public final class ServiceCommand {
         }
     }
 
-    private record Started(ThalwegServer server, ManagedStore store, @Nullable DataSource tables) {}
-
-    private static Started startInMemory(ServerSettings settings) throws ServerException {
-        double space = settings.limits().get(Limit.MEMORY_STORE);
-        MemoryStore store = new MemoryStore((long) space);
-        return new Started(ThalwegServer.start(Levee.addTo(settings), store, outcomes -> new MemoryJournal(space)),
-                store, null);
-    }
-
-    private Started start(ServerSettings settings, @Nullable PostgresSettings postgres,
-            @Nullable AccountOptions users, WebhookOptions hooks, Metrics metrics, Shutdown shutdown)
+    private ServerSettings withAccounts(ServerSettings settings, Storage storage, AccountOptions users,
+            WebhookOptions hooks, Metrics metrics, Shutdown shutdown)
             throws StoreException, ServerException, IOException, SQLException {
-        Storage storage = postgres == null ? Storage.folder(options.folder()) : Storage.database(postgres);
-        shutdown.add(Part.STORAGE, storage);
-        if (postgres != null) {
-            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables(), cluster.enabled()));
-        }
-        BlockingJournal journal = storage.journal();
-        ServerSettings complete = Levee.addTo(settings);
-        if (users != null) {
-            Accounts opened = Accounts.open(storage.tables(), users);
-            shutdown.add(Part.ACCOUNTS, opened);
-            Webhooks sending = Webhooks.open(storage.tables(), storage.documents(), hooks, metrics);
-            shutdown.add(Part.WEBHOOKS, sending);
-            complete = console.addTo(opened.addTo(complete, Map.of(Webhooks.PATH, sending.endpoint()))
-                    .withMonitor(ServerMonitor.of(List.of(settings.monitor(), sending.monitor()))), opened,
-                    storage.documents(),
-                    options.keys().keySet(), shutdown);
-            complete = LeveeAccounts.addTo(complete, opened, storage.documents(), console.clients());
-        }
-        ThalwegServer server = ThalwegServer.start(complete, storage.documents(), outcomes -> {
-            QueuedJournal queued = new QueuedJournal(journal, outcomes);
-            shutdown.add(Part.JOURNAL, queued);
-            console.read(queued);
-            return queued;
-        });
-        return new Started(server, storage.documents(), storage.tables());
+        Accounts opened = Accounts.open(storage.tables(), users);
+        shutdown.add(Part.ACCOUNTS, opened);
+        Webhooks sending = Webhooks.open(storage.tables(), storage.documents(), hooks, metrics);
+        shutdown.add(Part.WEBHOOKS, sending);
+        ServerSettings complete = console.addTo(opened.addTo(settings, Map.of(Webhooks.PATH, sending.endpoint()))
+                .withMonitor(ServerMonitor.of(List.of(settings.monitor(), sending.monitor()))), opened,
+                storage.documents(), options.keys().keySet(), shutdown);
+        return LeveeAccounts.addTo(complete, opened, storage.documents(), console.clients());
     }
 
     /* Waits until load balancers know that this service stops, and then sends its clients to the others. */

@@ -2,6 +2,7 @@ package dev.thalweg.bench.load;
 
 import dev.thalweg.bench.Page;
 import dev.thalweg.bench.Rounds;
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -16,7 +17,6 @@ import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
 import dev.thalweg.service.accounts.Database;
-import dev.thalweg.service.internal.Storage;
 import dev.thalweg.service.postgres.PostgresSettings;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.net.URI;

@@ -97,6 +97,13 @@ final class Connections {
         }
     }
 
+    /** Returns the statements that select the schema and durable commits, given the server's synchronous_commit. */
+    static String settings(String set, String schema, String commit) {
+        // The other values also wait for the server's disk, and some for standby servers.
+        return set + "search_path = " + Schemas.quote(schema) + "; " + set + "synchronous_commit = "
+                + Schemas.quote(commit.equals("off") ? "on" : commit);
+    }
+
     private Connection prepare(Connection connection) throws SQLException {
         PGConnection driver = connection.unwrap(PGConnection.class);
         try (Statement statement = connection.createStatement()) {
@@ -108,13 +115,10 @@ final class Connections {
                 row.next();
                 // A pooler gives its clients process ids of its own, because it has to forward their cancellations.
                 direct = row.getInt(1) == driver.getBackendPID();
-                // The other values also wait for the server's disk, and some for standby servers.
-                commit = row.getString(2).equals("off") ? "on" : row.getString(2);
+                commit = row.getString(2);
                 observer.opened(connection, row.getString(3), row.getBoolean(4));
             }
-            String set = direct ? "SET " : "SET LOCAL ";
-            String settings = set + "search_path = " + Schemas.quote(schema) + "; " + set + "synchronous_commit = "
-                    + Schemas.quote(commit);
+            String settings = settings(direct ? "SET " : "SET LOCAL ", schema, commit);
             if (!direct) {
                 return PoolerConnection.wrap(connection, schema, settings);
             }

@@ -1,8 +1,5 @@
 package dev.thalweg.service.postgres;
 
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.SQLExceptionOverride;
 import dev.thalweg.server.storage.StoreException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -13,7 +10,6 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL database with the tables of a service. All its connections commit synchronously, also through a pooler
@@ -21,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresDatabase implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(PostgresDatabase.class.getName());
-    private static final int POOL_SIZE = 16;
     private static final int START_SECONDS = 60;
     /* A release does not start if this history has a migration that it does not know. */
     private static final String MIGRATIONS = "classpath:dev/thalweg/service/postgres/migrations";
@@ -32,44 +27,17 @@ public final class PostgresDatabase implements AutoCloseable {
     /* Identifies migrations among the advisory locks of a database. */
     private static final long MIGRATING = 0x7468_616c_6d69_6772L;
 
-    private final PostgresSettings settings;
+    /* Names the database in messages. */
+    private final String name;
     private final Schemas schemas;
     private final boolean writing;
-    private final ServerWatch watch = new ServerWatch(this::evict);
-    private final Connections connections;
-    private final HikariDataSource pool;
-    private volatile @Nullable Runnable eviction;
+    private final ConnectionSource connections;
 
-    private PostgresDatabase(PostgresSettings settings, Schemas schemas, boolean writing) throws SQLException {
-        this.settings = settings;
+    private PostgresDatabase(String name, Schemas schemas, boolean writing, ConnectionSource connections) {
+        this.name = name;
         this.schemas = schemas;
         this.writing = writing;
-        connections = new Connections(settings, schemas.tables(), writing, watch);
-        HikariConfig config = new HikariConfig();
-        config.setPoolName("thalweg");
-        config.setDataSource((Opener) connections::open);
-        config.setMaximumPoolSize(POOL_SIZE);
-        config.setMinimumIdle(1);
-        config.setConnectionTimeout(connections.connectMillis());
-        config.setExceptionOverride(new SQLExceptionOverride() {
-            @java.lang.Override
-            public SQLExceptionOverride.Override adjudicate(SQLException error) {
-                if (SqlErrors.isReadOnly(error)) {
-                    watch.refused();
-                    evict();
-                }
-                return SQLExceptionOverride.Override.CONTINUE_EVICT;
-            }
-        });
-        pool = new HikariDataSource(config);
-        eviction = pool.getHikariPoolMXBean()::softEvictConnections;
-    }
-
-    private void evict() {
-        Runnable ready = eviction;
-        if (ready != null) {
-            ready.run();
-        }
+        this.connections = connections;
     }
 
     /**
@@ -80,6 +48,24 @@ public final class PostgresDatabase implements AutoCloseable {
      */
     public static PostgresDatabase open(PostgresSettings settings) throws StoreException {
         return open(settings, true);
+    }
+
+    /**
+     * Like {@link #open(PostgresSettings)}, with the connections of an application and the schema {@code thalweg}. Their
+     * sessions are not changed, and the source is not closed.
+     */
+    public static PostgresDatabase open(DataSource source) throws StoreException {
+        String name = "DataSource";
+        try {
+            ApplicationPool connections = new ApplicationPool(source, Schemas.DEFAULT);
+            try (Connection connection = connections.open()) {
+                requireSafe(connection, name);
+            }
+            return new PostgresDatabase(name, new Schemas(Schemas.DEFAULT, Schemas.DEFAULT), true, connections)
+                    .prepared();
+        } catch (SQLException e) {
+            throw new StoreException("cannot use the DataSource: " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -95,16 +81,21 @@ public final class PostgresDatabase implements AutoCloseable {
 
     private static PostgresDatabase open(PostgresSettings settings, boolean writing) throws StoreException {
         try {
-            PostgresDatabase database = new PostgresDatabase(settings, inspect(settings, writing), writing);
-            try {
-                database.prepare();
-                return database;
-            } catch (StoreException | SQLException | RuntimeException e) {
-                database.close();
-                throw e;
-            }
+            Schemas schemas = inspect(settings, writing);
+            return new PostgresDatabase(settings.toString(), schemas, writing,
+                    new OwnPool(settings, schemas.tables(), writing)).prepared();
         } catch (SQLException e) {
             throw new StoreException("cannot connect to " + settings + ": " + e.getMessage(), e);
+        }
+    }
+
+    private PostgresDatabase prepared() throws SQLException, StoreException {
+        try {
+            prepare();
+            return this;
+        } catch (StoreException | SQLException | RuntimeException e) {
+            close();
+            throw e;
         }
     }
 
@@ -116,7 +107,7 @@ public final class PostgresDatabase implements AutoCloseable {
         try (Connection connection = awaitStart(source, settings)) {
             Schemas schemas = named.locate(connection);
             if (writing) {
-                requireSafe(connection, settings);
+                requireSafe(connection, settings.toString());
             } else if (!schemas.areUsed(connection)) {
                 throw new StoreException("No service has used the schema " + schemas.tables() + " of " + settings
                         + ". Check the name of the database and the parameter currentSchema.");
@@ -145,14 +136,13 @@ public final class PostgresDatabase implements AutoCloseable {
         }
     }
 
-    private static void requireSafe(Connection connection, PostgresSettings settings)
-            throws SQLException, StoreException {
+    private static void requireSafe(Connection connection, String name) throws SQLException, StoreException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement
                         .executeQuery("SELECT current_setting('server_encoding'), current_setting('fsync')")) {
             row.next();
             if (!row.getString(1).equals("UTF8")) {
-                throw new StoreException("The database " + settings + " has the encoding " + row.getString(1)
+                throw new StoreException("The database " + name + " has the encoding " + row.getString(1)
                         + ", but documents need UTF8. Create one with CREATE DATABASE thalweg ENCODING 'UTF8'"
                         + " TEMPLATE template0. The commands backup and restore can move existing documents there.");
             }
@@ -168,7 +158,7 @@ public final class PostgresDatabase implements AutoCloseable {
             try {
                 flyway(schemas.history(), MIGRATIONS, HISTORY).load().validate();
             } catch (FlywayException e) {
-                throw new StoreException("cannot read the tables in " + settings + ": " + e.getMessage(), e);
+                throw new StoreException("cannot read the tables in " + name + ": " + e.getMessage(), e);
             }
             return;
         }
@@ -184,7 +174,7 @@ public final class PostgresDatabase implements AutoCloseable {
                 lock.rollback();
             }
         }
-        watch.start((Opener) connections::open);
+        connections.writing();
     }
 
     /**
@@ -201,7 +191,7 @@ public final class PostgresDatabase implements AutoCloseable {
         try {
             var unused = flyway.load().migrate();
         } catch (FlywayException e) {
-            throw new StoreException("cannot create or update the tables in " + settings + ": " + e.getMessage(), e);
+            throw new StoreException("cannot create or update the tables in " + name + ": " + e.getMessage(), e);
         }
     }
 
@@ -215,10 +205,10 @@ public final class PostgresDatabase implements AutoCloseable {
 
     /** Returns pooled connections. */
     public DataSource pool() {
-        return pool;
+        return connections.pool();
     }
 
-    /** Opens a connection that is not part of the pool. */
+    /** Opens a connection that the caller may keep. */
     Connection connect() throws SQLException {
         return connections.open();
     }
@@ -238,7 +228,6 @@ public final class PostgresDatabase implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.close();
-        watch.close();
+        connections.close();
     }
 }

@@ -18,9 +18,11 @@ import org.postgresql.PGProperty;
  * in which PostgreSQL ignores capitals and splits at commas. If that led to an existing schema, the tables are there.
  */
 record Schemas(String tables, String history) {
+    static final String DEFAULT = "thalweg";
+
     /** Returns the schema that the URL names. */
     static Schemas named(PostgresSettings settings) {
-        String name = settings.parameters().getProperty(PGProperty.CURRENT_SCHEMA.getName(), "thalweg");
+        String name = settings.parameters().getProperty(PGProperty.CURRENT_SCHEMA.getName(), DEFAULT);
         return new Schemas(name, name);
     }
 

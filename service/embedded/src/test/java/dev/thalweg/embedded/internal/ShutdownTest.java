@@ -1,8 +1,8 @@
-package dev.thalweg.service.internal;
+package dev.thalweg.embedded.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.service.internal.Shutdown.Part;
+import dev.thalweg.embedded.internal.Shutdown.Part;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.thalweg.service.internal;
+package dev.thalweg.embedded.internal;
 
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.internal.PostgresUrl;

@@ -1,4 +1,4 @@
-package dev.thalweg.service.internal;
+package dev.thalweg.embedded.internal;
 
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FolderLock;

@@ -1,8 +1,9 @@
-package dev.thalweg.service.internal;
+package dev.thalweg.embedded.internal;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 
 /** Stops the parts of a service in the order of {@link Part}, whatever the order in which they were started. */
 public final class Shutdown {
@@ -10,6 +11,10 @@ public final class Shutdown {
     public enum Part {
         /** {@code /ready} fails first, so that load balancers send new clients elsewhere. */
         READINESS,
+        /** Listeners of edits catch up while they can still open documents. */
+        PENDING_EDITS,
+        /** Clients in this process, which send their last edits. */
+        OWN_CLIENTS,
         /** Summaries of the service, which would keep documents open. */
         SUMMARIES,
         /** The deletion of old data. */
@@ -20,6 +25,8 @@ public final class Shutdown {
         SERVER,
         /** The queue in front of the journal of local-first documents. */
         JOURNAL,
+        /** Listeners of edits, after the last edit. */
+        LISTENERS,
         CONSOLE,
         WEBHOOKS,
         ACCOUNTS,
@@ -47,13 +54,18 @@ public final class Shutdown {
     }
 
     /** Stops each part that is still running. An error is printed, and does not keep the other parts running. */
-    public synchronized void run() {
+    public void run() {
+        run(error -> System.err.println(error.getMessage()));
+    }
+
+    /** Does the same, and passes errors to a callback. */
+    public synchronized void run(Consumer<Exception> errors) {
         while (!running.isEmpty()) {
             Map.Entry<Part, AutoCloseable> next = running.pollFirstEntry();
             try {
                 next.getValue().close();
             } catch (Exception e) {
-                System.err.println(e.getMessage());
+                errors.accept(e);
             }
         }
     }

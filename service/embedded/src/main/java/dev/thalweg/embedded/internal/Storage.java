@@ -1,4 +1,4 @@
-package dev.thalweg.service.internal;
+package dev.thalweg.embedded.internal;
 
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
@@ -8,7 +8,6 @@ import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FolderLock;
-import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.PostgresStore;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
@@ -72,8 +72,8 @@ public final class Storage implements AutoCloseable {
         return new Storage(SqliteStore.open(folder), () -> {
             Path localFirst = folder.resolve(DataFolder.LOCAL_FIRST);
             PrivateFolder.prepare(localFirst);
-            return FileJournal.open(localFirst, (file, from, length, reason) -> System.err
-                    .println(file + ", byte " + from + ": " + reason));
+            return FileJournal.open(localFirst, (file, from, length, reason) -> System.getLogger(Storage.class.getName())
+                    .log(System.Logger.Level.WARNING, file + ", byte " + from + ": " + reason));
         }, accounts(folder), null);
     }
 
@@ -101,8 +101,19 @@ public final class Storage implements AutoCloseable {
 
     /** Opens a database and creates missing tables. */
     public static Storage database(PostgresSettings settings) throws StoreException {
-        PostgresDatabase database = PostgresDatabase.open(settings);
-        return new Storage(new PostgresStore(database), () -> {
+        return database(PostgresDatabase.open(settings));
+    }
+
+    /** Uses a database, and closes it in the end. */
+    public static Storage database(PostgresDatabase database) throws StoreException {
+        PostgresStore documents;
+        try {
+            documents = new PostgresStore(database);
+        } catch (StoreException e) {
+            database.close();
+            throw e;
+        }
+        return new Storage(documents, () -> {
             SqlJournal journal = SqlJournal.postgresql(database.pool());
             indexNames(database.pool());
             return journal;
@@ -112,11 +123,13 @@ public final class Storage implements AutoCloseable {
     /* Pages of local-first documents are sorted by code point, which the index of the journal may not be. */
     private static void indexNames(DataSource source) {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
-            if (!AccountTables.exists(connection, "thalweg_stream_order")) {
-                statement.execute(
-                        "DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
-                                + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
+            try (ResultSet missing = statement.executeQuery("SELECT 1 WHERE to_regclass('thalweg_stream_order') IS NULL")) {
+                if (!missing.next()) {
+                    return;
+                }
             }
+            statement.execute("DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
+                    + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
         } catch (SQLException e) {
             System.getLogger(Storage.class.getName()).log(System.Logger.Level.WARNING,
                     "Lists of documents may be slow, because an index cannot be created: {0}", e.getMessage());
@@ -136,6 +149,11 @@ public final class Storage implements AutoCloseable {
             journal = opened;
         }
         return opened;
+    }
+
+    /** Returns whether other processes can use the data at the same time. */
+    public boolean shared() {
+        return database != null;
     }
 
     /** Returns connections for the tables of accounts. */

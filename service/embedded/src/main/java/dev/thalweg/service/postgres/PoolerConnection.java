@@ -28,15 +28,21 @@ final class PoolerConnection implements InvocationHandler {
     private static final String PATH_OF_SESSION = "SELECT set_config('search_path', ?, false)";
     private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
-    private final BaseConnection connection;
+    private final Connection connection;
+    private final BaseConnection driver;
+    /* The mode in which the application's pool expects the connection back, or null if it is not from one. */
+    private final @Nullable Boolean autoCommitOfPool;
     private final String schema;
     private final String settings;
     private @Nullable Integer isolation;
     /* Whether the current transaction has the settings. The driver begins one without them for its own queries. */
     private boolean begun;
 
-    private PoolerConnection(BaseConnection connection, String schema, String settings) {
+    private PoolerConnection(Connection connection, String schema, String settings, @Nullable Boolean autoCommitOfPool)
+            throws SQLException {
         this.connection = connection;
+        driver = connection.unwrap(BaseConnection.class);
+        this.autoCommitOfPool = autoCommitOfPool;
         this.schema = schema;
         this.settings = settings;
     }
@@ -45,7 +51,16 @@ final class PoolerConnection implements InvocationHandler {
     static Connection wrap(Connection connection, String schema, String settings) throws SQLException {
         BaseConnection driver = connection.unwrap(BaseConnection.class);
         driver.setPrepareThreshold(0);
-        return proxy(Connection.class, new PoolerConnection(driver, schema, settings));
+        return proxy(Connection.class, new PoolerConnection(driver, schema, settings, null));
+    }
+
+    /** Does the same for a connection of an application's pool, which gets it back unchanged. */
+    static Connection borrow(Connection connection, String schema, String settings) throws SQLException {
+        PoolerConnection handler = new PoolerConnection(connection, schema, settings, connection.getAutoCommit());
+        // The application may have chosen another default.
+        handler.isolation = Connection.TRANSACTION_READ_COMMITTED;
+        connection.setAutoCommit(true);
+        return proxy(Connection.class, handler);
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -76,12 +91,18 @@ final class PoolerConnection implements InvocationHandler {
             case "equals" -> {
                 return isSame(proxy, arguments[0]);
             }
+            case "close" -> {
+                if (autoCommitOfPool != null) {
+                    giveBack(autoCommitOfPool);
+                    return null;
+                }
+            }
             case "setSavepoint" -> begin();
             default -> {
             }
         }
         Object result = call(connection, method, arguments);
-        begun &= connection.getTransactionState() != TransactionState.IDLE;
+        begun &= driver.getTransactionState() != TransactionState.IDLE;
         return result;
     }
 
@@ -114,8 +135,19 @@ final class PoolerConnection implements InvocationHandler {
         }
     }
 
+    private void giveBack(boolean autoCommit) throws SQLException {
+        try (connection) {
+            if (!connection.isClosed() && !driver.isClosed()) {
+                if (!connection.getAutoCommit()) {
+                    connection.rollback();
+                }
+                connection.setAutoCommit(autoCommit);
+            }
+        }
+    }
+
     private void begin() throws SQLException {
-        boolean idle = connection.getTransactionState() == TransactionState.IDLE;
+        boolean idle = driver.getTransactionState() == TransactionState.IDLE;
         if (idle || !begun) {
             try (Statement statement = connection.createStatement()) {
                 statement.execute(isolation == null || !idle ? settings

@@ -1,0 +1,96 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.embedded.internal.PendingEdits;
+import dev.thalweg.jvm.events.DocumentEdited;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls one listener on a thread of its own. A document is in the queue at most once, so a slow listener delays nobody
+ * and needs no memory per edit.
+ */
+final class EditQueue {
+    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+
+    private final Consumer<? super DocumentEdited> listener;
+    private final Thread thread;
+    /* In the order of their first edits. Guarded by this, like the fields below. */
+    private final Map<PendingEdits.Key, PendingEdits> waiting = new LinkedHashMap<>();
+    private long added;
+    private long handled;
+    private boolean stopped;
+
+    private EditQueue(Consumer<? super DocumentEdited> listener) {
+        this.listener = listener;
+        thread = Thread.ofPlatform().name("thalweg-edits").daemon().unstarted(this::run);
+    }
+
+    static EditQueue start(Consumer<? super DocumentEdited> listener) {
+        EditQueue queue = new EditQueue(Objects.requireNonNull(listener, "listener"));
+        queue.thread.start();
+        return queue;
+    }
+
+    synchronized void add(DocumentEdited edits) {
+        PendingEdits.Key key = PendingEdits.Key.of(edits);
+        PendingEdits earlier = waiting.get(key);
+        if (earlier != null) {
+            earlier.add(edits);
+        } else if (!stopped) {
+            waiting.put(key, new PendingEdits(edits));
+            added++;
+            notifyAll();
+        }
+    }
+
+    private void run() {
+        for (DocumentEdited edits = take(); edits != null; edits = take()) {
+            try {
+                listener.accept(edits);
+            } catch (Throwable e) {
+                // Also errors, such as a failed assertion: nobody would notice that this thread has ended.
+                LOG.log(System.Logger.Level.ERROR, "A listener has failed for " + edits, e);
+            }
+            // An interrupt that the listener has left must not fail its next call.
+            Thread.interrupted();
+            synchronized (this) {
+                handled++;
+                notifyAll();
+            }
+        }
+    }
+
+    private synchronized @Nullable DocumentEdited take() {
+        while (waiting.isEmpty() && !stopped) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                LOG.log(System.Logger.Level.DEBUG, "The thread of a listener ends only with its subscription", e);
+            }
+        }
+        return stopped ? null : waiting.remove(waiting.keySet().iterator().next()).merged();
+    }
+
+    /** Waits until the edits so far are handled, at most until a time of {@link System#nanoTime}. */
+    synchronized void catchUp(long end) throws InterruptedException {
+        long target = added;
+        // A listener that closes the service would wait for itself.
+        while (handled < target && !stopped && end - System.nanoTime() > 0 && !Thread.currentThread().equals(thread)) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+    }
+
+    /** Ends the thread after the current call. Returns the ids of the documents that were waiting. */
+    synchronized List<String> stop() {
+        stopped = true;
+        notifyAll();
+        List<String> missed = waiting.keySet().stream().map(PendingEdits.Key::documentId).toList();
+        waiting.clear();
+        return missed;
+    }
+}

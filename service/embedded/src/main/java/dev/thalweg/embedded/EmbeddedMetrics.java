@@ -1,0 +1,25 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.embedded.internal.ServiceMeters;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+
+/**
+ * The metrics of an embedded service for Micrometer, with the names that the production service uses. Counting begins
+ * with {@link #bindTo}. The application needs {@code io.micrometer:micrometer-core}.
+ */
+public final class EmbeddedMetrics implements MeterBinder {
+    private final EmbeddedService service;
+
+    /** Measures nothing yet. */
+    public EmbeddedMetrics(EmbeddedService service) {
+        this.service = service;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        ServiceMeters meters = new ServiceMeters(registry);
+        meters.observe(service.server(), service.summaries());
+        service.observers().add(meters, meters::deleted);
+    }
+}

@@ -1,0 +1,451 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.ServiceParts;
+import dev.thalweg.embedded.internal.Shutdown;
+import dev.thalweg.embedded.internal.Shutdown.Part;
+import dev.thalweg.embedded.internal.Storage;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.ServerOptions;
+import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.postgres.PostgresDatabase;
+import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.PostgresUrl;
+import dev.thalweg.service.retention.ServiceSummaries;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service for both kinds of documents inside a Java application. It has one tenant, and a port of its own for browsers
+ * and other clients. Thread-safe.
+ *
+ * <pre>{@code
+ * try (var service = EmbeddedService.builder().folder(Path.of("data")).tenant("acme", key)
+ *         .onEdit(edits -> System.out.println(edits.users() + " edited " + edits.documentId())).start()) {
+ *     var stores = service.client("backend").open("stores").join();
+ *     stores.edit(items -> items.set("ropes", JsonValue.of(12)));
+ * }
+ * }</pre>
+ */
+public final class EmbeddedService implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+    private static final Duration LISTENER_TIME = Duration.ofSeconds(10);
+
+    private final String tenant;
+    private final ThalwegServer server;
+    private final ServiceSummaries summaries;
+    private final Observers observers;
+    private final Shutdown shutdown;
+    private final OwnClients clients = new OwnClients();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    private EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
+            Shutdown shutdown) {
+        this.tenant = tenant;
+        this.server = server;
+        this.summaries = summaries;
+        this.observers = observers;
+        this.shutdown = shutdown;
+        shutdown.add(Part.PENDING_EDITS, () -> observers.catchUp(LISTENER_TIME));
+        shutdown.add(Part.OWN_CLIENTS, clients);
+    }
+
+    /** Returns a builder, which needs a tenant and a place for the documents. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Returns the URL at which it listens, for example {@code http://127.0.0.1:7070/}. */
+    public String address() {
+        return server.address();
+    }
+
+    /** Returns the port on which it listens. */
+    public int port() {
+        return server.port();
+    }
+
+    /** Returns the id of its tenant. */
+    public String tenant() {
+        return tenant;
+    }
+
+    /**
+     * Returns a new client that reads and edits all documents, without a socket and a token. It has a thread, so keep
+     * it or close it. It is closed with the service at the latest.
+     *
+     * @param user the id and name that other clients and listeners see
+     * @throws IllegalStateException if the service is closed
+     */
+    public ThalwegClient client(String user) {
+        return client(DocumentAccess.writer(tenant, user));
+    }
+
+    /**
+     * Like {@link #client(String)}, with other permissions or more properties of the user.
+     *
+     * @throws IllegalArgumentException if the access is for another tenant
+     */
+    public ThalwegClient client(DocumentAccess access) {
+        if (!access.tenantId().equals(tenant)) {
+            throw new IllegalArgumentException("the tenant must be '" + tenant + "', was '" + access.tenantId() + "'");
+        }
+        return clients.open(server.access(access));
+    }
+
+    /**
+     * Calls a listener after edits of any document have been stored, including those of this application. It has a
+     * thread of its own, and may block and open documents. Edits that are made while it is busy become one event for
+     * each document. If it throws, that is logged and the event is not repeated. Events that are waiting when the
+     * process is killed are lost.
+     *
+     * @return ends the calls
+     * @throws IllegalStateException if the service is closed
+     */
+    public Subscription onEdit(Consumer<? super DocumentEdited> listener) {
+        return observers.add(listener);
+    }
+
+    /**
+     * Invalidates the tokens that a user has received until now, and closes their connections. Takes up to a second.
+     *
+     * @throws ServerException if the revocation may not have been stored; call it again then
+     * @see ThalwegServer#revoke(String, String)
+     */
+    public void revoke(String user) throws ServerException {
+        server.revoke(tenant, user);
+    }
+
+    /** Does the same as {@link #revoke(String)} for one document. */
+    public void revoke(String user, String documentId) throws ServerException {
+        server.revoke(tenant, user, documentId);
+    }
+
+    /**
+     * The state of a service.
+     *
+     * @param up whether it accepts edits
+     * @param message the reason if it does not, for people; otherwise {@code ok}
+     */
+    public record Health(boolean up, String message) {}
+
+    /** Returns its state without blocking. A full disk or a lost database is noticed when it is next used. */
+    public Health health() {
+        Throwable fatal = observers.fatal();
+        String problem = closed.get() ? "The service is stopping or has stopped"
+                : fatal != null ? "The service must be restarted after " + fatal : server.full();
+        return new Health(problem == null, problem == null ? "ok" : problem);
+    }
+
+    /** Returns the server, which counts clients and documents, and deletes local-first documents. Do not close it. */
+    public ThalwegServer server() {
+        return server;
+    }
+
+    ServiceSummaries summaries() {
+        return summaries;
+    }
+
+    Observers observers() {
+        return observers;
+    }
+
+    /**
+     * Stops the service. Listeners first get ten seconds to catch up. Then the clients of this application send their
+     * last edits and are closed, accepted edits are stored, and other clients are disconnected. Listeners get another ten
+     * seconds for these last edits, but cannot open documents any more. Further calls do nothing.
+     *
+     * @throws ServerException if a part did not stop in an orderly way; the others have stopped
+     */
+    @Override
+    public void close() throws ServerException {
+        close(Duration.ZERO);
+    }
+
+    /**
+     * Like {@link #close()}, but disconnects the clients of service documents one document after another.
+     *
+     * @param drain the time that this takes
+     */
+    public void close(Duration drain) throws ServerException {
+        if (drain.isNegative()) {
+            throw new IllegalArgumentException("drain must not be negative, was " + drain);
+        }
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        shutdown.add(Part.CLIENTS, () -> server.close(drain));
+        List<Exception> errors = new ArrayList<>();
+        // An interrupt would end every wait, also that for the last writes.
+        boolean interrupted = Thread.interrupted();
+        shutdown.run(errors::add);
+        if (interrupted || errors.stream().anyMatch(InterruptedException.class::isInstance)) {
+            Thread.currentThread().interrupt();
+        }
+        if (!errors.isEmpty()) {
+            Exception first = errors.removeFirst();
+            ServerException failure = new ServerException("the service did not stop in an orderly way: " + first, first);
+            errors.forEach(failure::addSuppressed);
+            throw failure;
+        }
+    }
+
+    /** The configuration of an embedded service. Not thread-safe. */
+    public static final class Builder {
+        private static final int MIN_KEY_BYTES = 32;
+        private static final String FLYWAY = "org.flywaydb.database.postgresql.PostgreSQLDatabaseType";
+
+        private interface Data {
+            ServiceParts open(Shutdown shutdown, ResourceLimits limits) throws StoreException, IOException;
+        }
+
+        private interface Opener {
+            Storage open() throws StoreException;
+        }
+
+        private final List<Consumer<? super DocumentEdited>> listeners = new ArrayList<>();
+        private ServerSettings base = ServerSettings.of(ServerOptions.DEFAULT.withEntries(ServiceParts.ENTRIES));
+        private Function<ServerSettings, ServerSettings> changes = Function.identity();
+        private @Nullable Data data;
+        private @Nullable String tenant;
+        private String key = "";
+        private @Nullable String previousKey;
+        private @Nullable Duration retention;
+
+        private Builder() {}
+
+        /**
+         * Stores the documents in a folder, which is created if it is missing. One process at a time can use it. It has
+         * the format of the production service.
+         */
+        public Builder folder(Path folder) {
+            if (!Files.exists(folder)) {
+                // A URL must not become a new folder.
+                var unused = Place.Folder.named(folder.toString());
+            }
+            return durable(() -> Storage.folder(folder));
+        }
+
+        /**
+         * Stores the documents in PostgreSQL, with a pool of its own. The application needs
+         * {@code org.flywaydb:flyway-database-postgresql} and {@code com.zaxxer:HikariCP}.
+         *
+         * @param url like {@code jdbc:postgresql://db.example.org/app} or {@code postgresql://db.example.org/app}; its
+         *            parameter {@code currentSchema} selects the schema, by default {@code thalweg}
+         * @param user null for that of the URL
+         * @param password null for that of the URL, or for none
+         * @throws IllegalArgumentException if the URL is invalid
+         */
+        public Builder postgres(String url, @Nullable String user, @Nullable String password) {
+            PostgresUrl parsed = PostgresUrl.parse(url);
+            PostgresSettings database = new PostgresSettings(parsed.jdbc(), user,
+                    password == null ? parsed.password() : password);
+            return durable(() -> {
+                require(Map.of(FLYWAY, "org.flywaydb:flyway-database-postgresql", "com.zaxxer.hikari.HikariDataSource",
+                        "com.zaxxer:HikariCP"));
+                return Storage.database(database);
+            });
+        }
+
+        /**
+         * Stores the documents in the schema {@code thalweg} of the application's PostgreSQL database. The application
+         * needs {@code org.flywaydb:flyway-database-postgresql}.
+         *
+         * @param source a pool with at least four connections, of which the service keeps one. They are returned
+         *               unchanged, and the pool is not closed
+         */
+        public Builder postgres(DataSource source) {
+            Objects.requireNonNull(source, "source");
+            return durable(() -> {
+                require(Map.of(FLYWAY, "org.flywaydb:flyway-database-postgresql"));
+                return Storage.database(PostgresDatabase.open(source));
+            });
+        }
+
+        /** Keeps the documents in memory, for tests. They are lost when the service stops. */
+        public Builder inMemory() {
+            return use(ServiceParts::inMemory);
+        }
+
+        private Builder durable(Opener storage) {
+            return use((shutdown, limits) -> ServiceParts.on(storage.open(), shutdown, limits, false, journal -> {}));
+        }
+
+        private Builder use(Data chosen) {
+            if (data != null) {
+                throw new IllegalStateException("call only one of folder, postgres and inMemory, and only once");
+            }
+            data = chosen;
+            return this;
+        }
+
+        /* The keys are names of classes, the values their artifacts. */
+        private static void require(Map<String, String> libraries) throws StoreException {
+            Set<String> missing = new TreeSet<>();
+            libraries.forEach((type, artifact) -> {
+                try {
+                    Class.forName(type, false, Builder.class.getClassLoader());
+                } catch (ClassNotFoundException | LinkageError e) {
+                    missing.add(artifact);
+                }
+            });
+            if (!missing.isEmpty()) {
+                throw new StoreException("To use PostgreSQL, add " + String.join(" and ", missing)
+                        + " to the dependencies of the application");
+            }
+        }
+
+        /**
+         * Sets the tenant.
+         *
+         * @param key the secret that signs its tokens: at least 32 bytes in UTF-8, such as the output of
+         *            {@code openssl rand -base64 32}
+         * @throws IllegalArgumentException if the id is empty or the key is too short
+         */
+        public Builder tenant(String id, String key) {
+            if (id.isEmpty()) {
+                throw new IllegalArgumentException("the id of the tenant must not be empty");
+            }
+            int length = key.getBytes(StandardCharsets.UTF_8).length;
+            if (length < MIN_KEY_BYTES) {
+                throw new IllegalArgumentException("the key must have at least " + MIN_KEY_BYTES + " bytes, had " + length
+                        + ". Create one with: openssl rand -base64 32");
+            }
+            this.key = key;
+            tenant = id;
+            return this;
+        }
+
+        /** Also accepts tokens that were signed with another key, while that is being replaced. */
+        public Builder previousKey(String other) {
+            if (other.isEmpty()) {
+                throw new IllegalArgumentException("the previous key must not be empty");
+            }
+            previousKey = other;
+            return this;
+        }
+
+        /** Sets the address to listen on: by default {@code 127.0.0.1}, and {@code 0.0.0.0} for all. */
+        public Builder host(String host) {
+            if (host.isBlank()) {
+                throw new IllegalArgumentException("the host must not be empty");
+            }
+            base = base.withOptions(base.options().withAddress(host, base.options().port()));
+            return this;
+        }
+
+        /** Sets the port to listen on: by default 7070, and 0 for any free one. */
+        public Builder port(int port) {
+            if (port < 0 || port > 65_535) {
+                throw new IllegalArgumentException("the port must be from 0 to 65535, was " + port);
+            }
+            base = base.withOptions(base.options().withAddress(base.options().host(), port));
+            return this;
+        }
+
+        /**
+         * Accepts only pages of these origins, such as {@code https://app.example.org}. By default, every page that has a
+         * token is accepted.
+         */
+        public Builder origins(List<String> origins) {
+            base = base.withOrigins(origins);
+            return this;
+        }
+
+        /**
+         * Deletes operations, summaries and uploads that are older than this and that their document no longer needs.
+         * By default, nothing is deleted.
+         *
+         * @param age at least a second
+         */
+        public Builder retention(Duration age) {
+            if (age.compareTo(Duration.ofSeconds(1)) < 0) {
+                throw new IllegalArgumentException("the retention must be at least a second, was " + age);
+            }
+            retention = age;
+            return this;
+        }
+
+        /**
+         * Changes what this builder has no method for: limits, TLS, routes, a monitor. The functions of all calls are
+         * applied in order, to settings that have all other values of this builder.
+         */
+        public Builder settings(UnaryOperator<ServerSettings> change) {
+            changes = changes.andThen(change);
+            return this;
+        }
+
+        /** Like {@link EmbeddedService#onEdit}, but from the start, so that the listener misses no edit. */
+        public Builder onEdit(Consumer<? super DocumentEdited> listener) {
+            listeners.add(Objects.requireNonNull(listener, "listener"));
+            return this;
+        }
+
+        /**
+         * Starts the service, and waits until it listens. Tables are created or updated.
+         *
+         * @throws IllegalStateException if the tenant or the place for the documents is missing
+         * @throws ServerException if the port, the folder or the database cannot be used. Nothing is left open
+         */
+        public EmbeddedService start() throws ServerException {
+            if (tenant == null) {
+                throw new IllegalStateException("the service needs a tenant: call tenant(id, key)");
+            }
+            if (data == null) {
+                throw new IllegalStateException(
+                        "the service needs a place for its documents: call folder, postgres or inMemory");
+            }
+            List<String> keys = previousKey == null ? List.of(key) : List.of(key, previousKey);
+            ServerSettings settings = changes.apply(base.withBriefHealth()
+                    .withOptions(base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
+            Observers observers = new Observers();
+            Consumer<Throwable> crashed = observers::crashed;
+            // The summaries log errors, which the default monitor would repeat.
+            settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
+                    .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers
+                            : ServerMonitor.of(List.of(observers, settings.monitor())));
+            Shutdown shutdown = new Shutdown();
+            shutdown.add(Part.LISTENERS, () -> observers.stop(LISTENER_TIME));
+            EmbeddedService started = null;
+            try {
+                for (Consumer<? super DocumentEdited> listener : listeners) {
+                    var unused = observers.add(listener);
+                }
+                ServiceParts parts = data.open(shutdown, settings.limits());
+                started = new EmbeddedService(tenant, parts.start(settings, retention, observers::deleted),
+                        parts.summaries(), observers, shutdown);
+                return started;
+            } catch (StoreException | IOException e) {
+                throw new ServerException(String.valueOf(e.getMessage()), e);
+            } finally {
+                if (started == null) {
+                    shutdown.run(error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.service.retention.Deleted;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The listeners and metrics of an embedded service, which can be added while it runs. Thread-safe. */
+final class Observers implements ServerMonitor {
+    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+
+    private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
+    private volatile ServerMonitor metrics = ServerMonitor.of(List.of());
+    private volatile Consumer<Deleted> deletions = data -> {};
+    private volatile @Nullable Throwable fatal;
+    /* Guarded by this. */
+    private boolean stopped;
+
+    synchronized Subscription add(Consumer<? super DocumentEdited> listener) {
+        if (stopped) {
+            throw new IllegalStateException("the service is closed");
+        }
+        EditQueue queue = EditQueue.start(listener);
+        listeners.add(queue);
+        return () -> {
+            listeners.remove(queue);
+            var unused = queue.stop();
+        };
+    }
+
+    synchronized void add(ServerMonitor monitor, Consumer<Deleted> deleted) {
+        metrics = ServerMonitor.of(List.of(metrics, monitor));
+        deletions = deletions.andThen(deleted);
+    }
+
+    /** Waits until the listeners have handled the edits so far, or the time is over. */
+    void catchUp(Duration time) throws InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
+        for (EditQueue queue : listeners) {
+            queue.catchUp(end);
+        }
+    }
+
+    /** Lets the listeners catch up, and ends their threads. */
+    void stop(Duration time) throws InterruptedException {
+        synchronized (this) {
+            stopped = true;
+        }
+        try {
+            catchUp(time);
+        } finally {
+            for (EditQueue queue : listeners) {
+                List<String> missed = queue.stop();
+                if (!missed.isEmpty()) {
+                    LOG.log(System.Logger.Level.WARNING, "The service has stopped before a listener was told of the edits"
+                            + " of {0} documents, among them {1}", missed.size(), missed.stream().limit(100).toList());
+                }
+            }
+            listeners.clear();
+        }
+    }
+
+    /** Returns the error after which the service is unreliable, or null. */
+    @Nullable
+    Throwable fatal() {
+        return fatal;
+    }
+
+    void crashed(Throwable error) {
+        fatal = error;
+    }
+
+    void deleted(Deleted data) {
+        deletions.accept(data);
+    }
+
+    @Override
+    public void edited(DocumentEdited edits) {
+        for (EditQueue queue : listeners) {
+            queue.add(edits);
+        }
+    }
+
+    @Override
+    public void broadcast(DocumentKey document, int operations, long nanos) {
+        metrics.broadcast(document, operations, nanos);
+    }
+
+    @Override
+    public void stored(long nanos, boolean succeeded) {
+        metrics.stored(nanos, succeeded);
+    }
+
+    @Override
+    public void refused(TokenError reason) {
+        metrics.refused(reason);
+    }
+
+    @Override
+    public void failed(DocumentKey document, String message, Throwable cause) {
+        metrics.failed(document, message, cause);
+    }
+}

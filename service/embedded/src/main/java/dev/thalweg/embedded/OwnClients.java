@@ -1,0 +1,34 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Platform;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The clients that an embedded service has given to its application. Thread-safe. */
+final class OwnClients implements AutoCloseable {
+    private final List<ThalwegClient> clients = new ArrayList<>();
+    private boolean closed;
+
+    synchronized ThalwegClient open(Function<Platform, ServiceFactory> access) {
+        if (closed) {
+            throw new IllegalStateException("the service is closed");
+        }
+        ThalwegClient client = ThalwegClient.at(access);
+        clients.add(client);
+        return client;
+    }
+
+    @Override
+    public void close() {
+        List<ThalwegClient> open;
+        synchronized (this) {
+            closed = true;
+            open = List.copyOf(clients);
+            clients.clear();
+        }
+        open.forEach(ThalwegClient::close);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.thalweg.embedded.internal;
+
+import dev.thalweg.byzantine.ByzantineLimits;
+import dev.thalweg.byzantine.EntryCheck;
+import dev.thalweg.embedded.internal.Shutdown.Part;
+import dev.thalweg.jvm.journal.BlockingJournal;
+import dev.thalweg.jvm.journal.QueuedJournal;
+import dev.thalweg.jvm.signing.JvmSignatures;
+import dev.thalweg.replication.Journal;
+import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.service.postgres.internal.OtherServices;
+import dev.thalweg.service.retention.Deleted;
+import dev.thalweg.service.retention.Retention;
+import dev.thalweg.service.retention.ServiceSummaries;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the parts that every service has, whether it is a program or embedded, and adds them to its shutdown. */
+public final class ServiceParts {
+    /** Validates the entries of signed documents. */
+    public static final EntryCheck ENTRIES = new EntryCheck(JvmSignatures.VERIFIER, JvmSignatures.HASHING,
+            ByzantineLimits.DEFAULT);
+
+    private final Shutdown shutdown;
+    private final ServiceSummaries summaries;
+    private final ManagedStore store;
+    private final Function<Executor, Journal> journals;
+
+    private ServiceParts(Shutdown shutdown, ResourceLimits limits, ManagedStore store,
+            Function<Executor, Journal> journals) {
+        this.shutdown = shutdown;
+        this.store = store;
+        this.journals = journals;
+        summaries = new ServiceSummaries(ServiceSummaries.Times.of(limits));
+        shutdown.add(Part.SUMMARIES, summaries);
+    }
+
+    /** Returns the parts of a service that loses its documents when it stops. */
+    public static ServiceParts inMemory(Shutdown shutdown, ResourceLimits limits) {
+        double space = limits.get(Limit.MEMORY_STORE);
+        return new ServiceParts(shutdown, limits, new MemoryStore((long) space), outcomes -> new MemoryJournal(space));
+    }
+
+    /**
+     * Returns the parts of a durable service.
+     *
+     * @param storage is closed by the shutdown
+     * @param clustered whether the service is a node of a cluster
+     * @param opened receives the journal of local-first documents when the server starts
+     */
+    public static ServiceParts on(Storage storage, Shutdown shutdown, ResourceLimits limits, boolean clustered,
+            Consumer<QueuedJournal> opened) throws IOException {
+        shutdown.add(Part.STORAGE, storage);
+        if (storage.shared()) {
+            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables(), clustered));
+        }
+        BlockingJournal journal = storage.journal();
+        return new ServiceParts(shutdown, limits, storage.documents(), outcomes -> {
+            QueuedJournal queued = new QueuedJournal(journal, outcomes);
+            shutdown.add(Part.JOURNAL, queued);
+            opened.accept(queued);
+            return queued;
+        });
+    }
+
+    /** Returns what writes the summaries that no client writes. */
+    public ServiceSummaries summaries() {
+        return summaries;
+    }
+
+    /**
+     * Starts the server, and waits until it listens.
+     *
+     * @param retention the age at which data is deleted that documents no longer need, or null for never
+     * @param deleted is told what was deleted
+     */
+    public ThalwegServer start(ServerSettings settings, @Nullable Duration retention, Consumer<Deleted> deleted)
+            throws ServerException {
+        ThalwegServer server = ThalwegServer
+                .start(settings.withMonitor(ServerMonitor.of(List.of(settings.monitor(), summaries))), store, journals);
+        shutdown.add(Part.SERVER, server);
+        if (retention != null) {
+            shutdown.add(Part.RETENTION, Retention.start(store, retention, System::currentTimeMillis, deleted));
+        }
+        summaries.start(server, store);
+        return server;
+    }
+}

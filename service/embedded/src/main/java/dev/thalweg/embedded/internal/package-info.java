@@ -1,0 +1,5 @@
+/** What the embedded service shares with the production service. Not API. */
+@NullMarked
+package dev.thalweg.embedded.internal;
+
+import org.jspecify.annotations.NullMarked;
