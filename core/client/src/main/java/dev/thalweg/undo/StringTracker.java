@@ -3,11 +3,9 @@ package dev.thalweg.undo;
 import dev.thalweg.dds.string.Revertible;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringOperation;
-import dev.thalweg.undo.UndoOutcome.Reason;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
-/** Records the edits of a string. Undo and redo are the same: each reverts the previous operation of its part. */
+/** Records the edits of a string. */
 final class StringTracker extends Tracker<StringOperation> {
     StringTracker(UndoRedoStackManager manager, SharedString string) {
         super(manager, string);
@@ -23,59 +21,25 @@ final class StringTracker extends Tracker<StringOperation> {
         // A revertible follows remote edits by itself.
     }
 
-    private final class StringPart extends Part {
-        private Revertible last;
-        /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
-        private @Nullable Revertible replaced;
-
+    private final class StringPart extends RevertiblePart<Revertible> {
         StringPart(Revertible first) {
-            super(StringTracker.this, "text");
-            last = first;
+            super(StringTracker.this, "text", first);
         }
 
         @Override
-        @Nullable
-        Reason revert(List<Runnable> back) {
-            discardReplaced();
-            Revertible reverted = last;
+        void revert(Revertible revertible, Consumer<Revertible> next) {
             perform(new PendingEdit() {
                 @Override
                 void submitted(Object operation) {
                     super.submitted(operation);
-                    replaced = reverted;
-                    last = ((StringOperation) operation).revertible();
-                    back.add(() -> {
-                        last.discard();
-                        last = reverted;
-                        replaced = null;
-                    });
+                    next.accept(((StringOperation) operation).revertible());
                 }
-            }, reverted::revert);
-            if (replaced != null) {
-                return null;
-            }
-            // Otherwise a redo would revert the edit that this undo has skipped.
-            reverted.discard();
-            return Reason.GONE;
+            }, revertible::revert);
         }
 
         @Override
-        @Nullable
-        Reason reapply(List<Runnable> back) {
-            return revert(back);
-        }
-
-        @Override
-        void forget() {
-            discardReplaced();
-            last.discard();
-        }
-
-        private void discardReplaced() {
-            if (replaced != null) {
-                replaced.discard();
-                replaced = null;
-            }
+        void discard(Revertible revertible) {
+            revertible.discard();
         }
     }
 }
