@@ -2,6 +2,7 @@ package dev.thalweg.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
@@ -54,7 +55,7 @@ class TokenRenewalTest {
     }
 
     @Test
-    void aTokenThatAllowsLessOrIsForAnotherDocumentDoesNotRenew() throws Exception {
+    void aTokenThatAllowsLessOrIsForAnotherDocumentOrUserDoesNotRenew() throws Exception {
         String document = server.create();
         String other = server.create();
         try (RawClient client = RawClient.open(server)) {
@@ -62,6 +63,10 @@ class TokenRenewalTest {
             client.accepted();
             client.await("token_expiring");
             client.connect(other, "write", token(other, 60_000), true, null);
+            client.connect(document, "write", TestTokens.sign("HS256",
+                    TestTokens.claims("tinylicious", document, Scopes.ALL, System.currentTimeMillis() / 1000.0 + 600)
+                            .with("user", JsonObject.of("id", JsonValue.of("another"))),
+                    "12345"), true, null);
             client.connect(document, "write", TestTokens.of(document, java.util.List.of(Scopes.READ)), true, null);
             assertThat(client.closed()).isEqualTo("1008 Token has expired");
         }

@@ -1,6 +1,7 @@
 package dev.thalweg.protocol.internal;
 
 import dev.thalweg.protocol.TokenClaims;
+import java.util.Objects;
 
 /** When the client of an open connection is asked for a new token, and which tokens can replace its own. */
 public final class TokenExpiry {
@@ -16,11 +17,12 @@ public final class TokenExpiry {
     }
 
     /**
-     * Returns whether a token is for the same document as the current one, expires later, and has all its permissions:
-     * permissions are determined when a client connects.
+     * Returns whether a token is for the same document and user as the current one, expires later, and has all its
+     * permissions: the user and the permissions are determined when a client connects.
      */
     public static boolean replaces(TokenClaims next, TokenClaims current) {
         return next.tenantId().equals(current.tenantId()) && next.documentId().equals(current.documentId())
+                && Objects.equals(next.user().get("id"), current.user().get("id"))
                 && next.scopes().containsAll(current.scopes()) && next.expires() > current.expires();
     }
 }

@@ -92,10 +92,7 @@ public final class TokenLifetime {
         return noticed;
     }
 
-    /**
-     * Continues with a new token if it is for the same document, expires later, and has all permissions of the first
-     * one: permissions are determined when a client connects.
-     */
+    /** Continues with a new token if it {@linkplain TokenExpiry#replaces can replace} the current one. */
     public void renew(TokenClaims others, @Nullable String token) {
         if (!TokenExpiry.replaces(others, claims)) {
             return;
