@@ -25,6 +25,20 @@ export * from "./thalweg-text.js";
  */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
+/**
+ * What can be written where a {@link JsonValue} is stored. TypeScript does not assign an interface to `JsonValue`, so this type
+ * checks the members of `T` instead.
+ */
+export type JsonInput<T> = JsonValue | (T & JsonMembers<T>);
+
+type JsonMembers<T> = T extends JsonValue ? T
+    : T extends (...parameters: never[]) => unknown ? never
+    : T extends object ? { readonly [Name in keyof T]: JsonMembers<T[Name]> | undefined }
+    : never;
+
+/** Bytes that `Blob` and `fetch` accept: `Uint8Array<ArrayBuffer>`, written so that TypeScript before 5.7 can read it. */
+type Bytes = ReturnType<Uint8Array["slice"]>;
+
 /** Formatting attributes of a text range by name, for example `{ "bold": true }`. */
 export type Attributes = { readonly [name: string]: JsonValue };
 
@@ -101,7 +115,7 @@ export class TextDocument {
      * @param value null to remove the attribute
      * @param expand at which edges of the range inserted text gets the attribute, too; by default `after`
      */
-    mark(from: number, to: number, name: string, value: JsonValue, expand?: "none" | "before" | "after" | "both"): Edit[];
+    mark<V>(from: number, to: number, name: string, value: JsonInput<V>, expand?: "none" | "before" | "after" | "both"): Edit[];
     /**
      * Merges events of another replica.
      *
@@ -110,15 +124,15 @@ export class TextDocument {
      */
     merge(bytes: Uint8Array): Edit[];
     /** Encodes the whole document, to store it or to send it to another replica. */
-    encode(): Uint8Array;
+    encode(): Bytes;
     /** Encodes the events that a replica with the given version vector is missing. */
-    encodeSince(versionVector: VersionVector): Uint8Array;
+    encodeSince(versionVector: VersionVector): Bytes;
     /**
      * Encodes the events that were added here after the first `events` ones, for example those of the latest edit.
      *
      * @param events an earlier value of {@link TextDocument.events}, less than the current one
      */
-    encodeFrom(events: number): Uint8Array;
+    encodeFrom(events: number): Bytes;
     /** Returns the version vector of this replica, for {@link encodeSince} at another one. */
     versionVector(): VersionVector;
     /** @deprecated Use {@link versionVector}. */
@@ -317,7 +331,7 @@ export class Session<Change = Edit | TableChange> {
      *
      * @param value `undefined` to remove it
      */
-    setPresence(namespace: string, key: string, value: JsonValue | undefined): void;
+    setPresence<V>(namespace: string, key: string, value: JsonInput<V> | undefined): void;
     /** Returns the current ephemeral values of a namespace by key. */
     presence(namespace: string): { readonly [key: string]: JsonValue };
     /** @deprecated Use {@link setPresence}. */
@@ -559,3 +573,5 @@ export function ephemeral_get_all(handle: number, ns: string): string;
  * @returns the entries that were new
  */
 export function ephemeral_merge(handle: number, entries_json: string): string;
+
+export {};

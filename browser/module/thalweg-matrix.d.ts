@@ -1,5 +1,5 @@
 /** Tables in service documents. Programs import these names from `thalweg/full`. */
-import { SharedObject, type JsonValue } from "./thalweg.js";
+import { SharedObject, type JsonInput, type JsonValue } from "./thalweg.js";
 
 /** The value of a cell: any JSON value except null. An empty cell is `undefined`. */
 export type CellValue = Exclude<JsonValue, null>;
@@ -30,7 +30,7 @@ export class SharedMatrix extends SharedObject<MatrixEvents> {
     readonly firstWriterWins: boolean;
     getCell(row: number, col: number): CellValue | undefined;
     /** @param value undefined clears the cell */
-    setCell(row: number, col: number, value: CellValue | undefined): void;
+    setCell<V>(row: number, col: number, value: Exclude<JsonInput<V>, null> | undefined): void;
     /** Sets a rectangle of `width` columns, row by row. Listeners are notified afterwards. */
     setCells(rowStart: number, colStart: number, width: number, values: readonly (CellValue | undefined)[]): void;
     insertRows(start: number, count: number): void;

@@ -20,6 +20,20 @@
  */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
+/**
+ * What can be written where a {@link JsonValue} is stored. TypeScript does not assign an interface to `JsonValue`, so this type
+ * checks the members of `T` instead.
+ */
+export type JsonInput<T> = JsonValue | (T & JsonMembers<T>);
+
+type JsonMembers<T> = T extends JsonValue ? T
+    : T extends (...parameters: never[]) => unknown ? never
+    : T extends object ? { readonly [Name in keyof T]: JsonMembers<T[Name]> | undefined }
+    : never;
+
+/** Bytes that `Blob` and `fetch` accept: `Uint8Array<ArrayBuffer>`, written so that TypeScript before 5.7 can read it. */
+type Bytes = ReturnType<Uint8Array["slice"]>;
+
 /** A serializable reference to a data structure or blob, to be stored in a value. See {@link Container.resolve}. */
 export type Handle = {
     readonly type: "__fluid_handle__";
@@ -420,7 +434,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * @returns a handle to store in the document
      */
     uploadBlob(bytes: Uint8Array, options?: WaitOptions): Promise<Handle>;
-    readBlob(handle: Handle, options?: WaitOptions): Promise<Uint8Array>;
+    readBlob(handle: Handle, options?: WaitOptions): Promise<Bytes>;
     readonly connectionState: ConnectionState;
     /** The id of the current connection, or undefined while there is none. */
     readonly clientId: string | undefined;
@@ -526,12 +540,12 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /** Writes a summary. Only for clients in `summarizer` mode. */
     summarize(options?: WaitOptions): Promise<{ readonly handle: string; readonly sequenceNumber: number }>;
     /** Sends a message to all connected clients, or to one. Signals are neither ordered nor persisted. */
-    signal(type: string, content: JsonValue, targetClientId?: string): void;
+    signal<V>(type: string, content: JsonInput<V>, targetClientId?: string): void;
     /**
      * Proposes a quorum value. Once all writing clients have processed the proposal, it is accepted and `proposalAccepted`
      * is emitted. A proposal is not resent after a disconnect.
      */
-    propose(key: string, value: JsonValue): void;
+    propose<V>(key: string, value: JsonInput<V>): void;
     /** Returns an accepted quorum value. */
     accepted(key: string): JsonValue | undefined;
     readonly audience: Audience;
@@ -637,7 +651,7 @@ export class SharedMap extends SharedObject<MapEvents> {
     entries(): [string, JsonValue][];
     /** Whether the current state of a key results from an unacknowledged local edit. */
     pending(key: string): boolean;
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
     delete(key: string): boolean;
     clear(): void;
 }
@@ -664,7 +678,7 @@ export interface DirectoryVerbs {
     keys(): string[];
     entries(): [string, JsonValue][];
     pending(key: string): boolean;
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
     delete(key: string): boolean;
     clear(): void;
     createSubDirectory(name: string): Directory;
@@ -688,7 +702,7 @@ export class Directory implements DirectoryVerbs, Emitter<DirectoryEvents> {
     keys(): string[];
     entries(): [string, JsonValue][];
     pending(key: string): boolean;
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
     delete(key: string): boolean;
     clear(): void;
     createSubDirectory(name: string): Directory;
@@ -714,7 +728,7 @@ export class SharedDirectory extends SharedObject<DirectoryEvents> implements Di
     keys(): string[];
     entries(): [string, JsonValue][];
     pending(key: string): boolean;
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
     delete(key: string): boolean;
     clear(): void;
     createSubDirectory(name: string): Directory;
@@ -738,7 +752,7 @@ export class SharedCell extends SharedObject<CellEvents> {
     get(): JsonValue | undefined;
     readonly empty: boolean;
     readonly pending: boolean;
-    set(value: JsonValue): void;
+    set<V>(value: JsonInput<V>): void;
     delete(): void;
 }
 
@@ -781,7 +795,7 @@ export class ConsensusRegisterCollection extends SharedObject<{
     /** Returns the values of concurrent writes in the order in which they were sequenced. */
     readVersions(key: string): JsonValue[];
     keys(): string[];
-    write(key: string, value: JsonValue, options?: WaitOptions): Promise<WriteOutcome>;
+    write<V>(key: string, value: JsonInput<V>, options?: WaitOptions): Promise<WriteOutcome>;
 }
 
 export type AcquireOutcome =
@@ -810,7 +824,7 @@ export class ConsensusQueue extends SharedObject<{
     items(): JsonValue[];
     /** Returns the items that clients have acquired and neither completed nor released. */
     jobs(): { readonly acquireId: string; readonly value: JsonValue; readonly clientId?: string }[];
-    add(value: JsonValue, options?: WaitOptions): Promise<{ readonly status: "added" } | Unsettled>;
+    add<V>(value: JsonInput<V>, options?: WaitOptions): Promise<{ readonly status: "added" } | Unsettled>;
     acquire(options?: WaitOptions): Promise<AcquireOutcome>;
     /** Like {@link acquire}, but waits for an item while the queue is empty. */
     waitAndAcquire(options?: WaitOptions): Promise<AcquireOutcome>;
@@ -879,7 +893,7 @@ export class PactMap extends SharedObject<{
     /** Returns the ids of the clients that have not yet accepted the pending value. */
     expectedSignoffs(key: string): string[];
     keys(): string[];
-    set(key: string, value: JsonValue, options?: WaitOptions): Promise<PactOutcome>;
+    set<V>(key: string, value: JsonInput<V>, options?: WaitOptions): Promise<PactOutcome>;
     delete(key: string, options?: WaitOptions): Promise<PactOutcome>;
 }
 
@@ -909,13 +923,13 @@ export class SharedClaims extends SharedObject<{
      *
      * @param value identifies the holder; not null
      */
-    claim(key: string, value: JsonValue, options?: WaitOptions): Promise<ClaimOutcome>;
+    claim<V>(key: string, value: JsonInput<V>, options?: WaitOptions): Promise<ClaimOutcome>;
     /**
      * Replaces the current holder, unless another client does so first.
      *
      * @param value the new holder, or null to release the key
      */
-    compareAndSet(key: string, value: JsonValue, options?: WaitOptions): Promise<ClaimOutcome>;
+    compareAndSet<V>(key: string, value: JsonInput<V>, options?: WaitOptions): Promise<ClaimOutcome>;
     release(key: string, options?: WaitOptions): Promise<ClaimOutcome>;
 }
 
@@ -1042,7 +1056,7 @@ export class SharedRegisterMap extends SharedOrMap {
     private constructor();
     static type(): string;
     get(key: string): JsonValue | undefined;
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
 }
 
 // ------------------------------------------------------------------------------------------------ typed values
@@ -1113,12 +1127,16 @@ export class Codec<T> {
     in(structure: Structure<SharedMap | SharedDirectory | SharedRegisterMap>): TypedStructure<TypedMap<T>>;
 }
 
+/** The events of all data structures that a {@link TypedMap} can view. */
+type KeyValueEvents = MapEvents & Omit<DirectoryEvents, keyof MapEvents> & OrMapEvents;
+
 /** A typed view of a key-value data structure. Events are emitted by the underlying {@link structure}. */
 export class TypedMap<T> {
     private constructor();
     /** Returns a typed view of a data structure. That of a directory does not include its subdirectories. */
     static over<T>(structure: SharedMap | SharedDirectory | Directory | SharedRegisterMap, codec: Codec<T>): TypedMap<T>;
-    readonly structure: SharedMap | SharedDirectory | Directory | SharedRegisterMap;
+    /** Emits only the events of its own class: `valueChanged` for maps and directories, `written` for a map of registers. */
+    readonly structure: (SharedMap | SharedDirectory | Directory | SharedRegisterMap) & Emitter<KeyValueEvents>;
     get(key: string): Reading<T>;
     /** Throws an error with the code `argument` if the value does not match the codec. */
     set(key: string, value: T): void;
@@ -1197,7 +1215,7 @@ export class Latest {
     private constructor();
     /** The value of this client. */
     readonly local: JsonValue | undefined;
-    set(value: JsonValue): void;
+    set<V>(value: JsonInput<V>): void;
     clear(): void;
     /** Returns the value of another attendee. */
     remote(attendeeId: string): JsonValue | undefined;
@@ -1211,7 +1229,7 @@ export class LatestMap {
     /** Returns a value of this client. */
     local(key: string): JsonValue | undefined;
     keys(): string[];
-    set(key: string, value: JsonValue): void;
+    set<V>(key: string, value: JsonInput<V>): void;
     delete(key: string): void;
     /** Returns a value of another attendee. */
     remote(attendeeId: string, key: string): JsonValue | undefined;
@@ -1250,3 +1268,5 @@ export class UndoRedoStackManager implements Emitter<{ changed: { canUndo: boole
     on: Emitter<{ changed: { canUndo: boolean; canRedo: boolean } }>["on"];
     off: Emitter<{ changed: { canUndo: boolean; canRedo: boolean } }>["off"];
 }
+
+export {};

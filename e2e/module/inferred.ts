@@ -2,7 +2,7 @@
 import {
     Codec, InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient, type Container,
 } from "../../web/target/module/thalweg.js";
-import { openList, openSignedTables, openTables, openText, type TextDocument } from "../../web/target/module/thalweg-local.js";
+import { openList, openSignedTables, openTables, openText, type Cursor, type TextDocument } from "../../web/target/module/thalweg-local.js";
 import * as full from "../../web/target/module/thalweg-full.js";
 
 const tokenProvider = new InsecureTokenProvider("12345", "Ada");
@@ -68,4 +68,39 @@ export async function strings(client: full.ThalwegClient): Promise<string> {
     new full.UndoRedoStackManager(notice).track(notice.create(full.SharedString));
     const found = notice.resolve(notice.initialObjects.text.handle);
     return found.kind === "structure" && found.object instanceof full.SharedString ? found.object.getText() : "";
+}
+
+export async function ordinaryValues(cursor: Cursor, cell: full.SharedMatrix): Promise<Blob> {
+    interface Task { title: string; due?: number | undefined; parts: Task[] }
+    const task: Task = { title: "Dredge", parts: [] };
+    const document = await client.open("tasks", schema);
+    const { names, notes } = document.initialObjects;
+    names.set("first", task);
+    names.set("all", { tasks: [task] });
+    document.presence.latest("task").set(task);
+    cell.setCell(0, 0, task);
+    // @ts-expect-error
+    cell.setCell(0, 0, null);
+    // @ts-expect-error
+    names.set("set", new Set([1]));
+    // @ts-expect-error
+    names.set("nested", { task, run: () => 1 });
+    // @ts-expect-error
+    names.set("big", [1n]);
+    // @ts-expect-error
+    names.set("nothing", undefined);
+    // @ts-expect-error
+    names.set("structure", names);
+    // @ts-expect-error
+    names.set("unknown", task as unknown);
+    notes.structure.on("valueChanged", ({ key }) => notes.get(key));
+    notes.structure.on("*", ({ local }) => local);
+    // @ts-expect-error
+    notes.structure.on("valueChange", () => {});
+    const { text, session } = await openText("minutes", { tokenProvider });
+    session.setPresence("cursors", "ada", cursor);
+    session.setPresence("selections", "ada", { anchor: cursor, head: text.cursor(0) });
+    session.setPresence("cursors", "ada", undefined);
+    const handle = await document.uploadBlob(text.encode());
+    return new Blob([await document.readBlob(handle), text.encode()]);
 }
