@@ -11,6 +11,7 @@ const sidebar = [
   section("Get started", [
     page("Java", "java"),
     page("JavaScript", "javascript"),
+    page("React", "react"),
     page("Choose a data type", "data-types"),
     page("Concepts", "concepts"),
     page("Offline and reconnecting", "offline"),

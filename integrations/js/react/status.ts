@@ -1,0 +1,113 @@
+import { useMemo } from "react";
+import type { Session, SessionState } from "../thalweg-local.js";
+import type { ConnectionState, Container, UnsentEdit } from "../thalweg.js";
+import { all, Observed, useObserved, watch, type ValueSource } from "./values.js";
+
+/** The state of a document's connection and edits. */
+export interface Status {
+    /** For a local-first document, `connected` stands for `online` and `disconnected` for `offline`. */
+    readonly connectionState: ConnectionState;
+    /** Whether there are edits that the service has not acknowledged. */
+    readonly dirty: boolean;
+    /** Whether all edits would survive a reload: the service has them, or the store while there is no connection. */
+    readonly stored: boolean;
+    readonly readOnly: boolean;
+    /** Why the document was closed, for example with the status 403 after access was withdrawn. */
+    readonly closed: { readonly status: number; readonly reason: string } | undefined;
+    /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
+    readonly replaced: {
+        /** The closed container, which can still be read. */
+        readonly previous: Container;
+        readonly cause: "outdated" | "restored" | "recreated";
+        /** The edits that are missing in the new container, including those of earlier replacements. */
+        readonly unsentEdits: readonly UnsentEdit[];
+    } | undefined;
+}
+
+type Link = Container | Session<unknown>;
+/** The result of `useText`, `openText`, `openTables` or `openList`. */
+type LocalFirst = { readonly session: Session<unknown> }
+    & ({ readonly text: ValueSource } | { readonly tables: ValueSource } | { readonly list: ValueSource });
+
+const STATES: Record<SessionState, ConnectionState> =
+    { connecting: "connecting", online: "connected", offline: "disconnected", closed: "closed" };
+
+// Documents report these only as events, which may come before a component asks.
+const closings = new WeakMap<Link, NonNullable<Status["closed"]>>();
+const replacements = new WeakMap<Link, NonNullable<Status["replaced"]>>();
+
+export function recordClosing(link: Link): () => void {
+    return "connectionState" in link
+        ? link.on("closed", ({ status, reason }) => closings.set(link, { status, reason }))
+        : link.on("failed", ({ status, message, retryable }) => retryable || closings.set(link, { status, reason: message }));
+}
+
+export function recordReplacement(container: Container, replaced: NonNullable<Status["replaced"]>): void {
+    const earlier = replacements.get(replaced.previous)?.unsentEdits ?? [];
+    // Otherwise the latest container would keep all earlier ones in memory.
+    replacements.delete(replaced.previous);
+    replacements.set(container, { ...replaced, unsentEdits: [...earlier, ...replaced.unsentEdits] });
+}
+
+function stateOf(link: Link): ConnectionState {
+    return "connectionState" in link ? link.connectionState : STATES[link.state];
+}
+
+/** @param contents emits `changed` after edits */
+function observe(link: Link, contents: ValueSource): [Observed<Status>, () => Status] {
+    let edits = 0;
+    let storedEdits = -1;
+    const observed = new Observed<Status>((changed) => {
+        const waits = new AbortController();
+        let syncing = false;
+        let storing = -1;
+        const update = () => {
+            const state = stateOf(link);
+            // A session has no event for acknowledgements.
+            if (link.dirty && !syncing && state === "connected" && contents !== link) {
+                syncing = true;
+                link.synced(waits).then(() => {
+                    syncing = false;
+                    update();
+                }, () => (syncing = false));
+            }
+            // With a connection, waiting for the store would cause a write for each keystroke.
+            if (link.dirty && storing !== edits && state !== "connected") {
+                const covered = storing = edits;
+                link.stored(waits).then(() => {
+                    storedEdits = Math.max(storedEdits, covered);
+                    changed();
+                }, () => storing === covered && (storing = -1));
+            }
+            changed();
+        };
+        const edited = () => {
+            edits++;
+            // A session learns of an edit after the listeners of its contents.
+            queueMicrotask(() => waits.signal.aborted || update());
+        };
+        const emitter = ("collaborative" in contents ? contents.collaborative() : contents) as Pick<Container, "on">;
+        edited();
+        return all(recordClosing(link), emitter.on("changed", edited), watch(link, update), () => waits.abort());
+    });
+    return [observed, () => ({
+        connectionState: stateOf(link),
+        dirty: link.dirty,
+        stored: !link.dirty || storedEdits === edits,
+        readOnly: link.readOnly,
+        closed: stateOf(link) === "closed" ? closings.get(link) : undefined,
+        replaced: replacements.get(link),
+    })];
+}
+
+/**
+ * Returns the status of a document, and renders the component again when it changes.
+ *
+ * @param document a container, or the result of `useText`, `openText`, `openTables` or `openList`
+ */
+export function useStatus(document: Container | LocalFirst): Status {
+    const link = "session" in document ? document.session : document;
+    const contents = "text" in document ? document.text : "tables" in document ? document.tables
+        : "list" in document ? document.list : document;
+    return useObserved(...useMemo(() => observe(link, contents), [link, contents]));
+}
