@@ -246,10 +246,11 @@ final class LoopbackDocument {
         int reference = summarize.referenceSequenceNumber();
         Scribe.Answer answer = scribe.summarize(summarize,
                 reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
+        SequencedMessage response = record(sequencer.system(answer.type(), answer.contents(), service.timers.now()));
         if (answer.accepted()) {
             addVersion();
         }
-        return record(sequencer.system(answer.type(), answer.contents(), service.timers.now()));
+        return response;
     }
 
     /** Records a message. Must be called before it is broadcast. */
