@@ -312,6 +312,9 @@ export class ThalwegClient {
  * bob.initialObjects.root.get("lunch"); // "soup"
  * service.close();
  * ```
+ *
+ * The service is a separate file, which is loaded when it is needed. Bundlers leave it out unless the program has
+ * `import "thalweg/testing"`.
  */
 export class InMemoryService {
     private constructor();

@@ -1,6 +1,7 @@
 // Uses ThalwegClient.inMemory(), and must end by itself. Prints the name of each part that works.
-// usage: node in-memory.mjs MODULE
+// usage: node in-memory.mjs MODULE FOLDER, where FOLDER is empty
 import assert from "node:assert/strict";
+import { copyFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -9,8 +10,8 @@ globalThis.WebSocket = undefined;
 const { SharedCounter, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
 const schema = { initialObjects: { votes: SharedCounter, ...(SharedString && { text: SharedString }) } };
 const service = ThalwegClient.inMemory();
-const ada = service.client("Ada");
-const bob = service.client({ id: "b", name: "Bob" });
+const ada = service.client("Ada", { summaries: false });
+const bob = service.client({ id: "b", name: "Bob" }, { summaries: false });
 // Both create the document at the same time.
 const [hers, his] = await Promise.all([ada.open("poll", schema), bob.open("poll", schema)]);
 const votes = () => [hers, his].map((poll) => poll.initialObjects.votes.value);
@@ -51,6 +52,11 @@ assert.deepEqual(hers.audience.members().map((member) => member.user.name).sort(
 const reader = await service.client("Cy", { mode: "read" }).open("poll", schema);
 assert.equal(reader.initialObjects.votes.value, 117);
 assert.throws(() => reader.initialObjects.votes.increment(1));
+const signals = [];
+his.on("signal", (signal) => signal.signalType === "wave" && signals.push(signal.content));
+hers.signal("wave", { from: "Ada" });
+await service.settled();
+assert.deepEqual(signals, [{ from: "Ada" }]);
 console.log("users");
 
 const created = await ada.create(schema, { initialize: (objects) => objects.votes.increment(5) });
@@ -62,6 +68,20 @@ const bytes = Uint8Array.of(0, 255, 128);
 const handle = await hers.uploadBlob(bytes);
 await service.settled();
 assert.deepEqual(await his.readBlob(handle), bytes);
+const summarizer = await service.client("Sam", { mode: "summarizer" }).getContainer("poll", schema);
+await service.settled();
+// The second summary refers to parts of the first.
+const summaries = [];
+for (let i = 0; i < 2; i++) {
+    hers.initialObjects.votes.increment(1);
+    await service.settled();
+    summaries.unshift((await summarizer.summarize()).handle);
+}
+assert.deepEqual((await ada.versions("poll")).slice(0, 2).map(({ id }) => id), summaries);
+const late = await service.client("Lee").open("poll", schema);
+assert.equal(late.initialObjects.votes.value, 119);
+assert.equal(late.initialObjects.text?.getText(), his.initialObjects.text?.getText());
+assert.deepEqual(await late.readBlob(handle), bytes);
 console.log("stored");
 
 const other = ThalwegClient.inMemory();
@@ -76,10 +96,21 @@ console.log("refused");
 other.close();
 service.pause(bob);
 his.initialObjects.votes.increment(1);
-const waiting = [his.synced()].map((promise) => assert.rejects(promise, /closed/));
+const waiting = [his.synced(), bob.open("late", schema)].map((promise) => assert.rejects(promise, /closed/));
 service.close();
 await Promise.all(waiting);
 assert.equal(hers.disposed, true);
 assert.throws(() => service.client("Dan"), /closed/);
 await assert.rejects(ada.open("poll", schema), /closed/);
 console.log("closed");
+
+// Like a bundle, the copy has no file with the service next to it.
+const copy = resolve(process.argv[3], "copy.mjs");
+copyFileSync(process.argv[2], copy);
+const bundled = (await import(pathToFileURL(copy))).ThalwegClient;
+await assert.rejects(bundled.inMemory().client("Ada").open("poll"), /import "thalweg\/testing"/);
+await import(pathToFileURL(resolve(process.argv[2], "../testing/index.js")));
+const registered = bundled.inMemory();
+assert.equal((await registered.client("Ada").open("poll")).id, "poll");
+registered.close();
+console.log("bundled");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,8 +16,9 @@ class InMemoryModuleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"thalweg.js", "thalweg-full.js"})
-    void inNode(String module) throws Exception {
-        assertThat(ProcessCommand.of("node", "e2e/module/in-memory.mjs", "web/target/module/" + module).folder(ROOT)
-                .run().lines()).containsExactly("settled", "paused", "users", "stored", "refused", "closed");
+    void inNode(String module, @TempDir Path folder) throws Exception {
+        assertThat(ProcessCommand.of("node", "e2e/module/in-memory.mjs", "web/target/module/" + module,
+                folder.toString()).folder(ROOT).run().lines())
+                .containsExactly("settled", "paused", "users", "stored", "refused", "closed", "bundled");
     }
 }

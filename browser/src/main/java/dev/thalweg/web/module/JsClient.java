@@ -8,6 +8,7 @@ import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.driver.TokenProvider;
@@ -40,8 +41,9 @@ public final class JsClient {
     private final TokenProvider tokens;
     private final Client client;
     private final JSObject summaries;
-    /** Replaces the service at the endpoint, or null. */
-    final JsInMemory.@Nullable Access memory;
+    /* Replaces the service at the endpoint, or null. */
+    private final @Nullable ServiceFactory memory;
+    private final Consumer<JsContainer> opened;
 
     /** Creates a client. It sends nothing until a document is attached or loaded. */
     @JSExport
@@ -53,10 +55,14 @@ public final class JsClient {
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         memory = null;
+        opened = container -> {};
     }
 
-    JsClient(JsInMemory.Access memory, Platform platform, JsonObject user, JSObject options) {
+    /** Creates a client of an in-memory service, which is told of each container. */
+    JsClient(ServiceFactory memory, Consumer<JsContainer> opened, Platform platform, JsonObject user,
+            JSObject options) {
         this.memory = memory;
+        this.opened = opened;
         this.platform = platform;
         endpoint = new ServiceEndpoint("", "", "", "none");
         tokens = (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts"));
@@ -254,9 +260,7 @@ public final class JsClient {
 
     private JsContainer wrap(Container container, Structures.Schema schema) {
         JsContainer made = new JsContainer(container, platform, schema.typed());
-        if (memory != null) {
-            memory.opened(made);
-        }
+        opened.accept(made);
         return made;
     }
 
@@ -273,7 +277,7 @@ public final class JsClient {
             throw new IllegalArgumentException("a client of an in-memory service opens documents by id, not by URL");
         }
         ContainerServices plain = new ContainerServices(
-                memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory.service(),
+                memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
         boolean wanted = Js.missing(summaries) ? summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
                 : truthy(summaries);
