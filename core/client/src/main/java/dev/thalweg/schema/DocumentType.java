@@ -94,6 +94,11 @@ public final class DocumentType<T> {
             return type.create(key, "declared");
         }
 
+        /** Returns access to the data structures that are no initial objects, but are reached through handles. */
+        public DocumentObjects objects() {
+            return new DocumentObjects(container);
+        }
+
         /** Returns a map whose values have one type. */
         public <V> TypedMap<V> map(String key, Codec<V> codec) {
             return TypedMap.over(object(key, SharedMap.TYPE), codec);
