@@ -160,7 +160,10 @@ public final class Codecs {
                 });
     }
 
-    /** Returns a codec for objects with four fields. For more fields, nest objects or use {@link Codec#mapped}. */
+    /**
+     * Returns a codec for objects with four fields. On the JVM, {@code dev.thalweg.jvm.RecordCodecs} derives the codec of
+     * a record of any size. Programs for browsers nest objects, or use {@link Codec#mapped}.
+     */
     public static <O, A, B, C, D> Codec<O> object(Field<O, A> first, Field<O, B> second, Field<O, C> third,
             Field<O, D> fourth, Make4<A, B, C, D, O> make) {
         return of(value -> fourth

@@ -4,13 +4,13 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.jvm.internal.RecordClass;
-import dev.thalweg.schema.Codecs;
+import dev.thalweg.jvm.tree.internal.Leaf;
+import dev.thalweg.jvm.tree.internal.RecordClass;
+import dev.thalweg.jvm.tree.internal.RecordField;
 import dev.thalweg.schema.TreeType;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,27 +26,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A record is an object, and a sealed interface is one of its records.
  * <li>A {@code List} is an array, and a {@code Map} with string keys is a map; see {@link TypeName}.
- * <li>{@code String} and enums are strings. {@code double}, {@code int}, {@code long} and their classes are numbers; a
- * {@code long} must be less than 2<sup>53</sup> in magnitude. {@code boolean} and {@link Handle} are leaves, too, and
- * {@link JsonValue} is any leaf.
+ * <li>{@code String}, enums, {@code UUID}, {@code BigDecimal} and the dates, times and durations of {@code java.time} are
+ * strings. The primitive numbers and their classes are numbers; a {@code long} must be less than 2<sup>53</sup> in
+ * magnitude. {@code boolean} and {@link Handle} are leaves, too, and {@link JsonValue} is any leaf.
  * <li>A component is an optional field if it is an {@code Optional} or has an annotation named {@code Nullable}. See also
  * {@link Identifier} and {@link StoredKey}.
  * </ul>
  */
 public final class TreeTypes {
-    private static final double MAX_SAFE_INTEGER = (1L << 53) - 1;
-    private static final TreeType<Integer> INTEGER = TreeType.leaf(Integer.class,
-            Codecs.integer(Integer.MIN_VALUE, Integer.MAX_VALUE), TreeSchema.NUMBER);
-    private static final TreeType<Long> LONG = TreeType.leaf(Long.class,
-            Codecs.NUMBER.mapped(number -> (long) requireWhole(number), number -> requireWhole(number)),
-            TreeSchema.NUMBER);
-    private static final Map<Class<?>, TreeType<?>> LEAVES = Map.ofEntries(Map.entry(String.class, TreeType.STRING),
-            Map.entry(double.class, TreeType.NUMBER), Map.entry(Double.class, TreeType.NUMBER),
-            Map.entry(int.class, INTEGER), Map.entry(Integer.class, INTEGER), Map.entry(long.class, LONG),
-            Map.entry(Long.class, LONG), Map.entry(boolean.class, TreeType.BOOL),
-            Map.entry(Boolean.class, TreeType.BOOL), Map.entry(Handle.class, TreeType.HANDLE),
-            Map.entry(JsonValue.class, TreeType.LEAF));
-
     /* The records by scope and class, so that a recursive record refers to its own type. */
     private final Map<List<Object>, TreeType<?>> records = new ConcurrentHashMap<>();
 
@@ -78,22 +65,14 @@ public final class TreeTypes {
         return type;
     }
 
-    private static double requireWhole(double number) {
-        if (number != Math.rint(number) || Math.abs(number) > MAX_SAFE_INTEGER) {
-            throw new IllegalArgumentException(number + " is not a whole number of less than 2^53 in magnitude");
-        }
-        return number;
-    }
-
     @SuppressWarnings("unchecked") // The tables map each class to its own type.
     private <T> TreeType<T> ofClass(String scope, Class<T> values, String where) {
-        if (LEAVES.containsKey(values)) {
-            return (TreeType<T>) LEAVES.get(values);
+        if (values == JsonValue.class) {
+            return (TreeType<T>) TreeType.LEAF;
         }
-        if (values.isEnum()) {
-            return TreeType.leaf(values,
-                    Codecs.choice(List.of(values.getEnumConstants()), constant -> ((Enum<?>) constant).name()),
-                    TreeSchema.STRING);
+        Leaf<T> leaf = Leaf.of(values);
+        if (leaf != null) {
+            return TreeType.leaf(leaf.values(), leaf.codec(), leaf.treeType());
         }
         if (values.isRecord()) {
             return (TreeType<T>) records.computeIfAbsent(List.of(scope, values), key -> ofRecord(scope, values));
@@ -110,11 +89,11 @@ public final class TreeTypes {
         TypeName name = values.getAnnotation(TypeName.class);
         String scope = scope(outer, name);
         RecordClass<R> record = new RecordClass<>(values);
-        return TreeType.object(scope + "." + (name == null ? values.getSimpleName() : name.value()), values, fields -> {
+        return TreeType.object(scope + "." + RecordClass.storedName(values), values, fields -> {
             List<Function<TreeNode, @Nullable Object>> readers = new ArrayList<>();
-            for (int i = 0; i < record.components().size(); i++) {
+            for (int i = 0; i < record.fields().size(); i++) {
                 int index = i;
-                readers.add(declare(scope, fields, record.components().get(i), value -> record.get(value, index)));
+                readers.add(declare(scope, fields, record.fields().get(i), value -> record.get(value, index)));
             }
             return node -> {
                 @Nullable
@@ -129,25 +108,16 @@ public final class TreeTypes {
 
     @SuppressWarnings("NullAway") // A required field rejects null itself.
     private <R> Function<TreeNode, @Nullable Object> declare(String scope, TreeType.Fields<R> fields,
-            RecordComponent component, Function<R, @Nullable Object> getter) {
-        StoredKey stored = component.getAnnotation(StoredKey.class);
-        String key = stored == null ? component.getName() : stored.value();
-        String where = component.getDeclaringRecord().getName() + "." + component.getName();
-        AnnotatedType type = component.getAnnotatedType();
-        if (component.isAnnotationPresent(Identifier.class)) {
-            if (component.getType() != String.class) {
-                throw new IllegalArgumentException("the identifier " + where + " must be a String");
+            RecordField field, Function<R, @Nullable Object> getter) {
+        if (field.component().isAnnotationPresent(Identifier.class)) {
+            if (field.component().getType() != String.class) {
+                throw new IllegalArgumentException("the identifier " + field.where() + " must be a String");
             }
-            return fields.identifier(key, value -> (String) getter.apply(value))::apply;
+            return fields.identifier(field.key(), value -> (String) getter.apply(value))::apply;
         }
-        if (component.getType() == Optional.class && type instanceof AnnotatedParameterizedType optional) {
-            return fields.optional(key, ofUse(scope, optional.getAnnotatedActualTypeArguments()[0], where),
-                    value -> getter.apply(value) instanceof Optional<?> present ? present.orElse(null) : null)
-                    .andThen(Optional::ofNullable);
-        }
-        return RecordClass.isNullable(component) && !component.getType().isPrimitive()
-                ? fields.optional(key, ofUse(scope, type, where), getter)
-                : fields.required(key, ofUse(scope, type, where), getter);
+        TreeType<Object> type = ofUse(scope, field.type(), field.where());
+        return field.optional() ? fields.optional(field.key(), type, getter)
+                : fields.required(field.key(), type, getter);
     }
 
     @SuppressWarnings("unchecked") // The type gets only values of the component for which it was derived.
@@ -186,7 +156,6 @@ public final class TreeTypes {
 
     private static IllegalArgumentException unsupported(String type, String where) {
         return new IllegalArgumentException(type + " cannot be stored in " + where
-                + ": use a record, a sealed interface,"
-                + " a List, a Map with String keys, an enum, String, double, int, long, boolean, Handle or JsonValue");
+                + ": use a record, a sealed interface, a List, a Map with String keys, " + Leaf.NAMES);
     }
 }

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Names the node type of a record, or of a {@code List} or {@code Map} where it is used. Without it, a record has its
- * simple name, and a collection is named after its contents.
+ * simple name, and a collection is named after its contents. In a JSON value, the name tells the records of a sealed
+ * interface apart.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,15 +1,16 @@
-package dev.thalweg.jvm.internal;
+package dev.thalweg.jvm.tree.internal;
 
-import java.lang.reflect.AnnotatedElement;
+import dev.thalweg.jvm.tree.TypeName;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the record
  */
 public final class RecordClass<R> {
-    private final List<RecordComponent> components;
+    private final List<RecordField> fields;
     private final List<Method> accessors = new ArrayList<>();
     private final Constructor<R> constructor;
 
     /**
      * Examines a record.
      *
-     * @throws IllegalArgumentException if the class is no record, or its module does not open it
+     * @throws IllegalArgumentException if the class is no record, its module does not open it, or two components have
+     *                                  the same key
      */
     public RecordClass(Class<R> type) {
         if (!type.isRecord()) {
             throw new IllegalArgumentException(type.getName() + " is not a record");
         }
-        components = List.of(type.getRecordComponents());
+        List<RecordComponent> components = List.of(type.getRecordComponents());
+        fields = components.stream().map(RecordField::of).toList();
         try {
             constructor = type.getDeclaredConstructor(
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -40,7 +43,15 @@ public final class RecordClass<R> {
         }
         components.forEach(component -> accessors.add(component.getAccessor()));
         if (!constructor.trySetAccessible() || !accessors.stream().allMatch(Method::trySetAccessible)) {
-            throw new IllegalArgumentException("the module of " + type.getName() + " must open its package to Thalweg");
+            throw new IllegalArgumentException(type.getName() + " is not accessible: add \"opens "
+                    + type.getPackageName() + " to dev.thalweg.jvm;\" to " + type.getModule());
+        }
+        Set<String> keys = new HashSet<>();
+        for (RecordField field : fields) {
+            if (!keys.add(field.key())) {
+                throw new IllegalArgumentException(
+                        field.where() + " has the key \"" + field.key() + "\" of another component");
+            }
         }
     }
 
@@ -57,29 +68,34 @@ public final class RecordClass<R> {
         return found;
     }
 
-    /** Returns whether a component has an annotation named {@code Nullable}, of any library that keeps it at run time. */
-    public static boolean isNullable(RecordComponent component) {
-        return Stream.<AnnotatedElement>of(component, component.getAnnotatedType(), component.getAccessor())
-                .flatMap(element -> Stream.of(element.getAnnotations()))
-                .anyMatch(annotation -> annotation.annotationType().getSimpleName().equals("Nullable"));
+    /** Returns the name under which instances of a record are stored. */
+    public static String storedName(Class<?> record) {
+        TypeName name = record.getAnnotation(TypeName.class);
+        return name == null ? record.getSimpleName() : name.value();
     }
 
     /** Returns the components in the order of their declaration. */
-    public List<RecordComponent> components() {
-        return components;
+    public List<RecordField> fields() {
+        return fields;
     }
 
-    /** Returns a component of an instance. */
+    /** Returns the stored value of a component: the content of an {@code Optional}, and null if there is none. */
     public @Nullable Object get(R instance, int component) {
         try {
-            return accessors.get(component).invoke(instance);
+            Object value = accessors.get(component).invoke(instance);
+            return value instanceof Optional<?> optional ? optional.orElse(null) : value;
         } catch (ReflectiveOperationException e) {
             throw unchecked(e);
         }
     }
 
-    /** Returns a new instance. Throws what the constructor throws. */
+    /** Returns a new instance from stored values, which it may change. Throws what the constructor throws. */
     public R create(@Nullable Object[] values) {
+        for (int i = 0; i < values.length; i++) {
+            if (fields.get(i).component().getType() == Optional.class) {
+                values[i] = Optional.ofNullable(values[i]);
+            }
+        }
         try {
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException e) {

@@ -1,0 +1,145 @@
+package dev.thalweg.jvm;
+
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.tree.internal.Leaf;
+import dev.thalweg.jvm.tree.internal.RecordClass;
+import dev.thalweg.jvm.tree.internal.RecordField;
+import dev.thalweg.schema.Codec;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Derives the {@link Codec} of a record or a sealed interface of records. Types can be recursive.
+ *
+ * <pre>{@code
+ * record Task(UUID id, String title, Optional<LocalDate> due, List<String> tags, Priority priority) {}
+ *
+ * DocumentType<TypedMap<Task>> type = DocumentType.of(parts -> parts.map("tasks", RecordCodecs.of(Task.class)));
+ * }</pre>
+ *
+ * <p>Components have the types and annotations of {@link dev.thalweg.jvm.tree.TreeTypes}. A record is a JSON object. As a
+ * value of a sealed interface, it has its name in the member {@code type}. In addition, a component can be a {@code Set}, a
+ * {@code Map} whose keys are stored as strings, or any {@link JsonValue}, and collections can have {@code @Nullable}
+ * elements.
+ *
+ * <p>Decoding ignores unknown members. It fails if a component is missing that is not optional, or if the constructor of a
+ * record throws. Decoded collections cannot be modified. All errors name the position in the value.
+ */
+public final class RecordCodecs {
+    /* Each record is added before its components are examined, so that a recursive one finds itself. */
+    private final Map<Class<?>, ValueShape.OfRecord<?>> records = new HashMap<>();
+
+    private RecordCodecs() {}
+
+    /**
+     * Returns the codec of a record or a sealed interface, or of another class that a component can have, such as an enum.
+     * It is thread-safe and should be kept in a constant.
+     *
+     * @throws IllegalArgumentException if a component cannot be stored, or a module does not open the package of a record
+     *                                  to {@code dev.thalweg.jvm}
+     */
+    public static <T> Codec<T> of(Class<T> type) {
+        ValueShape shape = new RecordCodecs().ofClass(type, "a value");
+        return new Codec<>() {
+            @Override
+            public JsonValue encode(T value) {
+                return shape.encode(value, type.getSimpleName(), 0);
+            }
+
+            @Override
+            @SuppressWarnings({"unchecked", "NullAway"}) // The shape of a class returns its instances.
+            public T decode(JsonValue json, String what) throws ProtocolException {
+                return (T) shape.decode(json, what);
+            }
+        };
+    }
+
+    private ValueShape ofClass(Class<?> type, String where) {
+        Leaf<?> leaf = Leaf.of(type);
+        if (leaf != null) {
+            return new ValueShape.OfLeaf<>(leaf);
+        }
+        if (type == JsonValue.class || type == JsonObject.class || type == JsonArray.class) {
+            return new ValueShape.OfJson(type);
+        }
+        if (type.isRecord()) {
+            return ofRecord(type);
+        }
+        if (type.isInterface() && type.isSealed()) {
+            return ofSealed(type);
+        }
+        throw unsupported(type, where);
+    }
+
+    private ValueShape.OfRecord<?> ofRecord(Class<?> type) {
+        ValueShape.OfRecord<?> known = records.get(type);
+        if (known != null) {
+            return known;
+        }
+        ValueShape.OfRecord<?> shape = ValueShape.OfRecord.withoutComponents(type);
+        records.put(type, shape);
+        for (RecordField field : shape.fields()) {
+            shape.add(ofUse(field.type(), field.where()));
+        }
+        return shape;
+    }
+
+    private ValueShape ofSealed(Class<?> type) {
+        Map<String, ValueShape.OfRecord<?>> variants = new LinkedHashMap<>();
+        for (Class<?> each : RecordClass.implementations(type)) {
+            ValueShape.OfRecord<?> variant = ofRecord(each);
+            if (variants.put(RecordClass.storedName(each), variant) != null) {
+                throw new IllegalArgumentException("two records of " + type.getName() + " have the name "
+                        + RecordClass.storedName(each) + ": use @TypeName");
+            }
+            for (RecordField field : variant.fields()) {
+                if (field.key().equals(ValueShape.OfSealed.TAG)) {
+                    throw new IllegalArgumentException(field.where() + " has the key that names the record in a "
+                            + type.getSimpleName() + ": use @StoredKey");
+                }
+            }
+        }
+        return new ValueShape.OfSealed(variants);
+    }
+
+    private ValueShape ofUse(AnnotatedType type, String where) {
+        if (type.getType() instanceof Class<?> plain) {
+            return ofClass(plain, where);
+        }
+        if (type instanceof AnnotatedParameterizedType generic && type.getType() instanceof ParameterizedType raw) {
+            AnnotatedType[] arguments = generic.getAnnotatedActualTypeArguments();
+            if (raw.getRawType() == List.class || raw.getRawType() == Set.class) {
+                return new ValueShape.OfCollection(ofElement(arguments[0], where), raw.getRawType() == Set.class);
+            }
+            if (raw.getRawType() == Map.class && arguments[0].getType() instanceof Class<?> keys) {
+                Leaf<?> key = Leaf.of(keys);
+                if (key != null && key.treeType().equals(TreeSchema.STRING)) {
+                    return new ValueShape.OfMap(new ValueShape.OfLeaf<>(key), ofElement(arguments[1], where));
+                }
+            }
+        }
+        throw unsupported(type.getType(), where);
+    }
+
+    private ValueShape ofElement(AnnotatedType type, String where) {
+        ValueShape shape = ofUse(type, where);
+        return RecordField.isNullable(type) ? new ValueShape.OrNull(shape) : shape;
+    }
+
+    private static IllegalArgumentException unsupported(Type type, String where) {
+        return new IllegalArgumentException(type.getTypeName() + " cannot be stored in " + where
+                + ": use a record without type parameters, a sealed interface, a List, a Set, a Map whose keys are"
+                + " stored as strings, " + Leaf.NAMES);
+    }
+}
