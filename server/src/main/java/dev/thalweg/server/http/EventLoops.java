@@ -1,5 +1,6 @@
 package dev.thalweg.server.http;
 
+import dev.thalweg.server.http.internal.connection.AcceptedChannels;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 public final class EventLoops implements AutoCloseable {
     private static final int STOP_SECONDS = 10;
 
+    private final AcceptedChannels accepted = new AcceptedChannels();
     private final Vertx vertx;
     private final int count;
 
@@ -26,9 +28,10 @@ public final class EventLoops implements AutoCloseable {
      */
     public EventLoops(int count) {
         this.count = count;
-        vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(count)
-                .setWorkerPoolSize(1)
-                .setInternalBlockingPoolSize(1));
+        vertx = Vertx.builder().withTransport(accepted)
+                .with(new VertxOptions().setEventLoopPoolSize(count).setWorkerPoolSize(1)
+                        .setInternalBlockingPoolSize(1))
+                .build();
     }
 
     /** Returns one of them, each in turn. */
@@ -38,6 +41,10 @@ public final class EventLoops implements AutoCloseable {
 
     Vertx vertx() {
         return vertx;
+    }
+
+    AcceptedChannels accepted() {
+        return accepted;
     }
 
     int count() {

@@ -115,8 +115,7 @@ final class HttpFront {
     }
 
     /** Handles a request whose header has arrived. */
-    void request(HttpServerRequest request) {
-        Connection connection = Connection.of(request);
+    void request(HttpServerRequest request, Connection connection) {
         connection.expectNothing();
         HostAndPort authority = request.authority();
         if (authority != null && !request.headers().contains("host")) {

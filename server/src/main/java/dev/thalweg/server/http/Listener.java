@@ -275,9 +275,14 @@ public final class Listener {
             }
             HttpServer server = loops.vertx().createHttpServer(http);
             servers.add(server);
-            server.connectionHandler(connections::opened);
+            server.connectionHandler(opened -> connections.opened(opened, loops.accepted()));
             server.exceptionHandler(socketContext.fatal()::check);
-            server.requestHandler(front::request);
+            server.requestHandler(request -> {
+                Connection connection = connections.of(request);
+                if (connection != null) {
+                    front.request(request, connection);
+                }
+            });
             server.webSocketHandshakeHandler(front::handshake);
             server.webSocketHandler(Listener.this::serve);
             server.listen().onComplete(listening -> {

@@ -11,11 +11,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.util.AttributeKey;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.http.WebSocketInternal;
-import io.vertx.core.net.impl.ShutdownEvent;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +26,8 @@ public final class Connection {
     private static final class Remaining extends ChannelInboundHandlerAdapter {
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
-            if (!(event instanceof ShutdownEvent)) {
+            // The module of Vert.x does not export the class.
+            if (!event.getClass().getSimpleName().equals("ShutdownEvent")) {
                 context.fireUserEventTriggered(event);
             }
         }
@@ -58,10 +56,6 @@ public final class Connection {
         this.limits = limits;
         eviction = this::close;
         expect(Limit.HEADER_TIME, eviction);
-    }
-
-    public static Connection of(HttpServerRequest request) {
-        return ((HttpServerConnection) request.connection()).channelHandlerContext().channel().attr(KEY).get();
     }
 
     public static Connection of(ServerWebSocket socket) {

@@ -6,10 +6,13 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.http.internal.quota.OpenFiles;
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpServerConnection;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TCP connections of a service. The number of those without a valid token is limited; one more closes the oldest of
@@ -19,6 +22,7 @@ public final class Connections {
     private final ResourceLimits limits;
     private final FatalErrors fatal;
     private final int maxAnonymous;
+    private final Map<HttpConnection, Connection> open = new ConcurrentHashMap<>();
     private final Set<Connection> anonymous = new LinkedHashSet<>();
 
     public Connections(ResourceLimits limits, FatalErrors fatal) {
@@ -29,16 +33,27 @@ public final class Connections {
     }
 
     /** Called when a client has connected, on the connection's loop. */
-    public void opened(HttpConnection http) {
-        Channel channel = ((HttpServerConnection) http).channelHandlerContext().channel();
+    public void opened(HttpConnection http, AcceptedChannels accepted) {
+        Channel channel = accepted.take(http);
+        if (channel == null) {
+            var unused = http.close();
+            return;
+        }
         Connection connection = new Connection(this, new NettyLoop(channel.eventLoop(), fatal), channel, limits);
         channel.attr(Connection.KEY).set(connection);
+        open.put(http, connection);
         anonymous(connection);
         channel.closeFuture().addListener(closed -> {
+            open.remove(http);
             synchronized (anonymous) {
                 anonymous.remove(connection);
             }
         });
+    }
+
+    /** Returns the connection of a request, or null if it is closed, so that the request cannot be answered. */
+    public @Nullable Connection of(HttpServerRequest request) {
+        return open.get(request.connection());
     }
 
     /** Called when a connection has no valid token, or has completed the request with it. */
