@@ -1,6 +1,6 @@
 package dev.thalweg.ephemeral;
 
-import dev.thalweg.json.JsonValue;
+import dev.thalweg.ephemeral.EphemeralStore.Slot;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,6 +12,8 @@ final class EphemeralSpace {
     private final int max;
     private final int maxPeer;
     private final Map<String, Integer> peers = new HashMap<>();
+    /* Kept because measuring a value takes as long as encoding it. */
+    private final Map<Slot, Integer> sizes = new HashMap<>();
     private int total;
     private boolean closed;
 
@@ -24,21 +26,23 @@ final class EphemeralSpace {
         return max < Integer.MAX_VALUE || maxPeer < Integer.MAX_VALUE;
     }
 
-    private static int size(String namespace, String key, EphemeralEntry entry) {
-        JsonValue value = entry.value();
-        return ENTRY + namespace.length() + key.length() + entry.peer().length()
-                + (value == null ? 0 : value.toJson().length());
+    private static int size(Slot slot, EphemeralEntry entry, int length) {
+        return ENTRY + slot.namespace().length() + slot.key().length() + entry.peer().length() + length;
     }
 
-    void add(String namespace, String key, EphemeralEntry entry) {
+    /** @param length the characters of the value's JSON */
+    void add(Slot slot, EphemeralEntry entry, int length) {
         if (limited()) {
-            change(entry.peer(), size(namespace, key, entry));
+            int size = size(slot, entry, length);
+            sizes.put(slot, size);
+            change(entry.peer(), size);
         }
     }
 
-    void remove(String namespace, String key, EphemeralEntry entry) {
-        if (limited()) {
-            change(entry.peer(), -size(namespace, key, entry));
+    void remove(Slot slot, EphemeralEntry entry) {
+        Integer size = sizes.remove(slot);
+        if (size != null) {
+            change(entry.peer(), -size);
         }
     }
 
@@ -72,15 +76,15 @@ final class EphemeralSpace {
     final class Plan {
         private final Map<String, Integer> changes = new HashMap<>();
 
-        void add(String namespace, String key, EphemeralEntry entry) {
+        void add(Slot slot, EphemeralEntry entry, int length) {
             if (limited()) {
-                changes.merge(entry.peer(), size(namespace, key, entry), Integer::sum);
+                changes.merge(entry.peer(), size(slot, entry, length), Integer::sum);
             }
         }
 
-        void remove(String namespace, String key, EphemeralEntry entry) {
+        void remove(Slot slot, EphemeralEntry entry) {
             if (limited()) {
-                changes.merge(entry.peer(), -size(namespace, key, entry), Integer::sum);
+                changes.merge(entry.peer(), -sizes.getOrDefault(slot, 0), Integer::sum);
             }
         }
 

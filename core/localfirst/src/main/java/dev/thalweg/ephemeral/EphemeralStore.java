@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -59,7 +60,7 @@ public final class EphemeralStore {
     /* A lower bound for the timestamps of all entries. */
     private double earliest = Double.POSITIVE_INFINITY;
 
-    private record Slot(String namespace, String key) {}
+    record Slot(String namespace, String key) {}
 
     /**
      * Hides the entries of a peer up to a clock.
@@ -121,10 +122,11 @@ public final class EphemeralStore {
      */
     public EphemeralEntry set(String namespace, String key, JsonValue value, double timestamp) {
         JsonDepth.require(value, MAX_DEPTH);
-        if (value.toJson().length() > limits.maxValue()) {
+        int length = value.toJson().length();
+        if (length > limits.maxValue()) {
             throw new IllegalArgumentException("the value has more than " + limits.maxValue() + " characters of JSON");
         }
-        return write(namespace, key, value, timestamp);
+        return write(namespace, key, value, length, timestamp);
     }
 
     /**
@@ -133,10 +135,11 @@ public final class EphemeralStore {
      * @return the entry to send to other stores, or null if the key has no value
      */
     public @Nullable EphemeralEntry remove(String namespace, String key, double timestamp) {
-        return get(namespace, key) == null ? null : write(namespace, key, null, timestamp);
+        return get(namespace, key) == null ? null : write(namespace, key, null, 0, timestamp);
     }
 
-    private EphemeralEntry write(String namespace, String key, @Nullable JsonValue value, double timestamp) {
+    private EphemeralEntry write(String namespace, String key, @Nullable JsonValue value, int length,
+            double timestamp) {
         requireName("a namespace", namespace);
         requireName("a key", key);
         EphemeralEntry old = slot(namespace, key);
@@ -152,7 +155,7 @@ public final class EphemeralStore {
             at = Math.nextUp(at);
         }
         EphemeralEntry entry = new EphemeralEntry(value, at, clock, peer);
-        put(namespace, key, entry);
+        put(namespace, key, entry, length);
         dropHidden();
         return entry;
     }
@@ -216,18 +219,19 @@ public final class EphemeralStore {
         return entry.timestamp() + limits.lifetime() <= now;
     }
 
-    private void put(String namespace, String key, EphemeralEntry entry) {
+    /* The length is that of the value's JSON. */
+    private void put(String namespace, String key, EphemeralEntry entry, int length) {
         Slot slot = new Slot(namespace, key);
         EphemeralEntry old = slots.computeIfAbsent(namespace, name -> new TreeMap<>()).put(key, entry);
         if (old == null) {
             size++;
         } else if (!hidden.remove(slot)) {
-            space.remove(namespace, key, old);
+            space.remove(slot, old);
         }
         if (isHidden(entry)) {
             hidden.add(slot);
         } else {
-            space.add(namespace, key, entry);
+            space.add(slot, entry, length);
         }
         earliest = Math.min(earliest, entry.timestamp());
     }
@@ -236,7 +240,7 @@ public final class EphemeralStore {
     private void hide(Map<String, Integer> marks) {
         slots.forEach((namespace, keys) -> keys.replaceAll((key, entry) -> {
             if (marks.containsKey(entry.peer()) && isHidden(entry) && hidden.add(new Slot(namespace, key))) {
-                space.remove(namespace, key, entry);
+                space.remove(new Slot(namespace, key), entry);
             }
             return withoutHiddenValue(entry);
         }));
@@ -322,7 +326,7 @@ public final class EphemeralStore {
         for (String key : keys) {
             EphemeralEntry old = all.remove(key);
             if (!hidden.remove(new Slot(namespace, key)) && old != null) {
-                space.remove(namespace, key, old);
+                space.remove(new Slot(namespace, key), old);
             }
         }
         size -= keys.size();
@@ -372,7 +376,8 @@ public final class EphemeralStore {
     public @Nullable EphemeralMerge mergeIfSpace(EphemeralState state) throws ProtocolException {
         Map<String, Map<String, EphemeralEntry>> entries = new TreeMap<>();
         Map<String, Integer> marks = new TreeMap<>();
-        if (!choose(state, entries, marks)) {
+        Map<Slot, Integer> lengths = new HashMap<>();
+        if (!choose(state, entries, lengths, marks)) {
             return null;
         }
         Map<String, Map<String, EphemeralEntry>> before = new TreeMap<>();
@@ -389,7 +394,8 @@ public final class EphemeralStore {
             touched.computeIfAbsent(namespace, name -> new TreeMap<>()).put(key, get(namespace, key));
             clock = Math.max(clock, entry.clock());
         }));
-        entries.forEach((namespace, keys) -> keys.forEach((key, entry) -> put(namespace, key, entry)));
+        entries.forEach((namespace, keys) -> keys.forEach((key, entry) -> put(namespace, key, entry,
+                lengths.getOrDefault(new Slot(namespace, key), 0))));
         marks.forEach((who, mark) -> {
             left.remove(who);
             left.put(who, new Mark(mark, now));
@@ -452,26 +458,28 @@ public final class EphemeralStore {
 
     /* Selects what is new to this store. Returns whether there is space for it. */
     private boolean choose(EphemeralState state, Map<String, Map<String, EphemeralEntry>> entries,
-            Map<String, Integer> marks) throws ProtocolException {
+            Map<Slot, Integer> lengths, Map<String, Integer> marks) throws ProtocolException {
         int keys = size - hidden.size();
         EphemeralSpace.Plan plan = space.plan();
         for (Map.Entry<String, Map<String, EphemeralEntry>> namespace : state.entries().entrySet()) {
             requireReceivedName("a namespace", namespace.getKey());
             for (Map.Entry<String, EphemeralEntry> each : namespace.getValue().entrySet()) {
                 requireReceivedName("a key", each.getKey());
-                require(each.getValue());
+                int length = require(each.getValue());
                 EphemeralEntry entry = withoutHiddenValue(each.getValue());
                 EphemeralEntry old = slot(namespace.getKey(), each.getKey());
                 if (isExpired(entry) || old != null && entry.compareTo(old) <= 0) {
                     continue;
                 }
+                Slot slot = new Slot(namespace.getKey(), each.getKey());
                 if (old != null && !isHidden(old)) {
                     keys--;
-                    plan.remove(namespace.getKey(), each.getKey(), old);
+                    plan.remove(slot, old);
                 }
                 if (!isHidden(entry)) {
                     keys++;
-                    plan.add(namespace.getKey(), each.getKey(), entry);
+                    plan.add(slot, entry, length);
+                    lengths.put(slot, length);
                 }
                 entries.computeIfAbsent(namespace.getKey(), name -> new TreeMap<>()).put(each.getKey(), entry);
             }
@@ -489,7 +497,8 @@ public final class EphemeralStore {
         return keys <= limits.maxEntries() && plan.fits();
     }
 
-    private void require(EphemeralEntry entry) throws ProtocolException {
+    /* Checks an entry, and returns the length of its value's JSON. */
+    private int require(EphemeralEntry entry) throws ProtocolException {
         requireReceivedName("a peer", entry.peer());
         if (now != Double.NEGATIVE_INFINITY && entry.timestamp() > now + limits.maxAhead()) {
             throw new ProtocolException("the timestamp of an entry of " + entry.peer() + " is too late: "
@@ -497,10 +506,12 @@ public final class EphemeralStore {
                     + JsonValue.of(now + limits.maxAhead()).toJson());
         }
         JsonValue value = entry.value();
-        if (value != null && value.toJson().length() > limits.maxValue()) {
+        int length = value == null ? 0 : value.toJson().length();
+        if (length > limits.maxValue()) {
             throw new ProtocolException("a value of " + entry.peer() + " has more than " + limits.maxValue()
                     + " characters of JSON");
         }
+        return length;
     }
 
     private static void requireReceivedName(String what, String name) throws ProtocolException {
