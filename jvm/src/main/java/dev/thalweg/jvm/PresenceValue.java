@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class PresenceValue<V> {
     private final Shared<?> document;
     private final Listeners<List<Other<V>>> listeners = new Listeners<>();
+    private boolean subscribed;
     private boolean notifying;
 
     PresenceValue(Shared<?> document) {
@@ -58,7 +59,10 @@ public abstract class PresenceValue<V> {
 
     /** Notifies a listener of the values of all other clients whenever one of them changes. */
     public final Subscription subscribe(Consumer<? super List<Other<V>>> listener) {
-        Subscription subscription = document.run(() -> listeners.add(listener::accept));
+        Subscription subscription = document.run(() -> {
+            subscribed = true;
+            return listeners.add(listener::accept);
+        });
         return () -> document.platform().execute(subscription::cancel);
     }
 
@@ -70,7 +74,8 @@ public abstract class PresenceValue<V> {
 
     /** Notifies listeners at the end of this turn. */
     final void changed() {
-        if (!notifying) {
+        // A program that only polls need not decode all values after each change.
+        if (subscribed && !notifying) {
             notifying = true;
             document.platform().platform().timers().schedule(0, () -> {
                 notifying = false;
