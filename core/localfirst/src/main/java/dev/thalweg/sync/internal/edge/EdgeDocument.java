@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class EdgeDocument implements SyncRequests.Target {
     private static final double IDLE_MILLIS = 60_000;
     /* Much shorter than the time after which a runtime lets a process hibernate. */
-    private static final double SAVE_MILLIS = 250;
+    private static final double SAVE_MILLIS = 1000;
 
     /** Needs no events, so its peers do not load the document. */
     final Relay relay = new Relay();
