@@ -12,6 +12,8 @@ const config :Workerd.Config = (
 
 const worker :Workerd.Worker = (
   compatibilityDate = "2026-11-01",
+  # Compressing each message separately for each player would take a fifth of the processor time.
+  compatibilityFlags = ["no_web_socket_compression"],
   modules = [(name = "worker.js", esModule = embed "worker.js")],
   # The loops connect to this Worker, and to nothing else.
   globalOutbound = "main",
