@@ -4,6 +4,7 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.sync.internal.HubConnection;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,15 @@ public final class HubMember {
             binary.accept(runs);
         }
         return binary != null;
+    }
+
+    /** Runs a task after some milliseconds, or immediately if the subscriber's server has no timers. */
+    void schedule(int millis, Runnable task) {
+        if (listener instanceof HubConnection.Client client) {
+            client.schedule(millis, task);
+        } else {
+            task.run();
+        }
     }
 
     void close(Failure why) {

@@ -24,6 +24,7 @@ final class HubMembers {
     private final HubSettings settings;
     private final Set<HubMember> members = new LinkedHashSet<>();
     private final Relay relay = new Relay();
+    private final PresenceBroadcast changes = new PresenceBroadcast(members);
     private EphemeralStore presence;
 
     HubMembers(HubSettings settings) {
@@ -57,6 +58,7 @@ final class HubMembers {
     }
 
     void add(HubMember member, boolean withSnapshot) {
+        changes.flush();
         members.add(member);
         if (withSnapshot) {
             member.send(HubMessages.snapshot(presence.state()).toJson());
@@ -72,16 +74,12 @@ final class HubMembers {
         if (merge == null) {
             // The subscriber receives an update that reverts its own, and stays connected.
             EphemeralState undo = presence.undo(update);
+            changes.flush();
             member.send(HubMessages.diff(undo).toJson());
             merge = presence.mergeIfSpace(undo);
         }
         if (merge != null && !merge.fresh().isEmpty()) {
-            String diff = HubMessages.diff(merge.fresh()).toJson();
-            for (HubMember other : List.copyOf(members)) {
-                if (other != member) {
-                    other.send(diff);
-                }
-            }
+            changes.add(member, merge.fresh(), text.length(), now);
         }
     }
 
@@ -90,6 +88,7 @@ final class HubMembers {
         if (!members.remove(member)) {
             return;
         }
+        changes.flush();
         List<HubMember> same = new ArrayList<>(members);
         same.removeIf(other -> !other.peer().equals(member.peer()));
         if (same.isEmpty()) {
@@ -104,6 +103,7 @@ final class HubMembers {
 
     /** Sends events to all subscribers except those of one peer; to all if {@code exceptFor} is empty. */
     void broadcast(DocumentKind kind, List<EventRun> runs, String exceptFor) {
+        changes.flush();
         boolean small = MessageSize.size(runs) <= MAX_BINARY;
         String text = null;
         for (HubMember member : List.copyOf(members)) {
@@ -117,6 +117,7 @@ final class HubMembers {
 
     /** Ends all subscriptions. */
     void close(Failure why) {
+        changes.flush();
         relay.close(why);
         for (HubMember member : List.copyOf(members)) {
             member.close(why);

@@ -99,10 +99,20 @@ final class HubSocket implements HubConnection {
         } else if (join.binary()) {
             client.told(HubMessages.welcome(join.writes(), now).toJson());
         }
-        member = hub.add(new HubMember(hub.subscribers(), join.peer(), expected, new SyncHub.Listener() {
+        member = hub.add(new HubMember(hub.subscribers(), join.peer(), expected, new Client() {
             @Override
             public void told(String text) {
                 client.told(text);
+            }
+
+            @Override
+            public void told(byte[] frame) {
+                client.told(frame);
+            }
+
+            @Override
+            public void schedule(int millis, Runnable task) {
+                client.schedule(millis, task);
             }
 
             @Override

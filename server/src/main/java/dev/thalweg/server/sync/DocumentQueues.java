@@ -3,6 +3,8 @@ package dev.thalweg.server.sync;
 import dev.thalweg.server.session.TenantExecutor;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,6 +27,7 @@ final class DocumentQueues {
 
     private final ThreadPoolExecutor threads;
     private final TenantExecutor turns;
+    private final ScheduledThreadPoolExecutor timers;
 
     /** @param maxPerTenant number of documents of one tenant that run concurrently, at least 1 */
     DocumentQueues(int maxThreads, int maxPerTenant, ThreadFactory factory) {
@@ -32,6 +35,12 @@ final class DocumentQueues {
         threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS,
                 new SynchronousQueue<>(), factory, new ThreadPoolExecutor.DiscardPolicy());
         turns = new TenantExecutor(threads, maxThreads, maxPerTenant);
+        timers = new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Runs a task that does not block after some milliseconds. */
+    void schedule(int millis, Runnable task) {
+        Future<?> unused = timers.schedule(() -> DocumentQueue.run(task), millis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns an empty queue for a document of a tenant. */
@@ -97,6 +106,7 @@ final class DocumentQueues {
 
     /** Stops the threads; tasks that have not started are dropped. */
     void stop() {
+        timers.shutdownNow();
         threads.shutdownNow();
     }
 }

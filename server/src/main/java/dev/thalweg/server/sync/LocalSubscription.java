@@ -103,6 +103,11 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     }
 
     @Override
+    public void schedule(int millis, Runnable task) {
+        service.schedule(key, millis, task);
+    }
+
+    @Override
     public void closed(Failure why) {
         end();
         listener.closed(why);

@@ -150,6 +150,11 @@ public final class SyncService implements SyncHost {
         submit(key, document -> task.run());
     }
 
+    /** Runs a task in the queue of a document after some milliseconds. */
+    void schedule(DocumentKey key, int millis, Runnable task) {
+        queues.schedule(millis, () -> execute(key, task));
+    }
+
     /** Called when a client starts or stops reading more slowly than others write. */
     public void slowListener(DocumentKey key, boolean begun) {
         List<Runnable> ready = List.of();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A hub's side of a WebSocket, after the server has accepted its token. The server checks rates and later tokens, and
- * passes all other messages on. An invalid one ends the connection with the code 400. There are no timers.
+ * passes all other messages on. An invalid one ends the connection with the code 400.
  *
  * <p>Used on the thread of the hub.
  */
@@ -26,6 +26,14 @@ public interface HubConnection {
         /** Runs a push on the thread of the hub; later if other clients have yet to read earlier ones. */
         default void whenRead(Runnable push) {
             push.run();
+        }
+
+        /**
+         * Runs a task on the thread of the hub after some milliseconds, even if this client has left by then. Without
+         * a delay, the hub cannot combine changes of presence.
+         */
+        default void schedule(int millis, Runnable task) {
+            task.run();
         }
     }
 

@@ -201,6 +201,11 @@ public final class EdgeConnection {
             }
 
             @Override
+            public void schedule(int millis, Runnable task) {
+                service.timers.schedule(millis, task);
+            }
+
+            @Override
             public void closed(Failure why) {
                 close(HubConnection.closeCode(why), why.message());
             }
