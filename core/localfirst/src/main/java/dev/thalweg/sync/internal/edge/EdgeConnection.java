@@ -240,11 +240,12 @@ public final class EdgeConnection {
         }
         client.presence = presence;
         TokenClaims claims = client.claims;
-        // Only the known scopes, because the size is limited.
+        // Only the known scopes and the id of the user, which a new token must have too, because the size is limited.
         List<String> scopes = client.join.writes() ? List.of(Scopes.READ, Scopes.WRITE) : List.of(Scopes.READ);
         socket.save(JsonObject.builder().put("join", client.join.toJson())
                 .put("claims", JsonObject.builder().put("tenantId", claims.tenantId())
                         .put("documentId", claims.documentId()).put("scopes", JsonArray.ofStrings(scopes))
+                        .put("user", JsonObject.builder().putIfPresent("id", claims.user().get("id")).build())
                         .put("exp", claims.expires()).build())
                 .put("renews", client.renews).put("notice", client.notice).put("presence", presence).build().toJson());
     }
