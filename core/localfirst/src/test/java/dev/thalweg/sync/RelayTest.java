@@ -72,6 +72,20 @@ class RelayTest {
     }
 
     @Test
+    void viewersCannotKeepEditorsOut() {
+        List<Client> viewers = new ArrayList<>();
+        for (int i = 0; i < Relay.MAX_PEERS; i++) {
+            viewers.add(new Client("v" + i, DocumentKind.TEXT, false));
+        }
+        assertThat(new Client("viewer", DocumentKind.TEXT, false).told.getLast()).startsWith("503");
+        assertThat(new Client("ada").told.getLast()).contains("\"v98\":false").doesNotContain("v99");
+        assertThat(viewers.getLast().told.getLast()).startsWith("503");
+        assertThat(viewers.getFirst().told).anyMatch(text -> text.contains("peer_left") && text.contains("v99"));
+        assertThat(new Client("grace", DocumentKind.LIST, true).told.getLast()).startsWith("409");
+        assertThat(relay.size()).isEqualTo(Relay.MAX_PEERS);
+    }
+
+    @Test
     void closesOnlyThePeerThatExceedsALimitOrSendsAnInvalidMessage() {
         Client other = new Client("other");
         Map.of(signal(Relay.MAX_MESSAGE), "413", signal(60_000), "429", "[]", "400").forEach((message, code) -> {

@@ -45,7 +45,8 @@ public final class Relay {
     }
 
     /**
-     * Adds a peer in place of an earlier connection with its id, or closes the client.
+     * Adds a peer in place of an earlier connection with its id, or closes the client. If all places are taken, an
+     * editor gets that of the viewer who joined last.
      *
      * @param now milliseconds since 1970
      * @param resumed whether the client has joined an earlier instance over the same connection; no peer is notified
@@ -56,6 +57,10 @@ public final class Relay {
         if (refusal != null) {
             client.closed(refusal);
             return member;
+        }
+        Member displaced = resumed || !isFullFor(join) ? null : latestViewer();
+        if (displaced != null) {
+            displaced.close(full());
         }
         Member earlier = members.put(join.peer(), member);
         if (earlier != null) {
@@ -75,14 +80,30 @@ public final class Relay {
         return member;
     }
 
+    private boolean isFullFor(SocketJoin join) {
+        return members.size() >= MAX_PEERS && !members.containsKey(join.peer());
+    }
+
+    private Failure full() {
+        return Failure.temporary(503, "the document has " + members.size() + " peers, the limit is " + MAX_PEERS);
+    }
+
+    private @Nullable Member latestViewer() {
+        Member latest = null;
+        for (Member member : members.values()) {
+            latest = member.join.writes() ? latest : member;
+        }
+        return latest;
+    }
+
+    /* Viewers must not be able to keep editors out, neither by their number nor by their kind of document. */
     private @Nullable Failure refusal(SocketJoin join) {
-        if (members.size() >= MAX_PEERS && !members.containsKey(join.peer())) {
-            return Failure.temporary(503, "the document has " + members.size() + " peers, the limit is " + MAX_PEERS);
+        if (isFullFor(join) && (!join.writes() || latestViewer() == null)) {
+            return full();
         }
         DocumentKind wanted = join.kind();
         for (Member other : members.values()) {
             DocumentKind kind = other.join.kind();
-            // A viewer must not be able to keep others out.
             if (other.join.writes() && kind != null && wanted != null && kind != wanted) {
                 return Failure.permanent(409,
                         "the peers have a document of kind " + kind.label() + ", not " + wanted.label());
