@@ -112,7 +112,7 @@ export interface TokenProvider {
 
 export interface TokenRequest {
     readonly tenantId: string;
-    /** Empty if the document is yet to be created. */
+    /** Empty if the document is yet to be created. If that is refused and it has a chosen id, a request with the id follows. */
     readonly documentId: string;
     /** Whether the service rejected the previous token, so that a new one is needed. */
     readonly refresh: boolean;

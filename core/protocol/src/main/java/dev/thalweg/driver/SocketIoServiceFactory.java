@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
@@ -40,8 +41,8 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        /* The token for creating a document contains no document id. */
-        RestClient rest = new RestClient(platform.http(), endpoint.tenant(), tokens(""));
+        RestClient rest = new RestClient(platform.http(), endpoint.tenant(), new Tokens(
+                (request, token) -> creationToken(request, documentId, token), platform.timers(), endpoint.tenant(), ""));
         JsonObject.Builder body = JsonObject.builder();
         if (!documentId.isEmpty()) {
             body.put("id", documentId);
@@ -51,6 +52,28 @@ public final class SocketIoServiceFactory implements ServiceFactory {
                 .put("isEphemeralContainer", false).put("enableAnyBinaryBlobOnFirstSummary", true);
         rest.post(Authorization.ORDERER, endpoint.documents(), body.build(), SocketIoServiceFactory::createdId,
                 outcome);
+    }
+
+    /*
+     * Fluid's token for creating a document contains no id, so it can create any document. If the provider refuses such a
+     * token, that of the chosen id is used.
+     */
+    private void creationToken(TokenProvider.Request request, String documentId, Outcome<String> outcome) {
+        tokens.token(request, new Outcome<>() {
+            @Override
+            public void succeeded(String token) {
+                outcome.succeeded(token);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                if (documentId.isEmpty() || failure.retryable()) {
+                    outcome.failed(failure);
+                } else {
+                    tokens.token(new TokenProvider.Request(request.tenantId(), documentId, request.refresh()), outcome);
+                }
+            }
+        });
     }
 
     @Override

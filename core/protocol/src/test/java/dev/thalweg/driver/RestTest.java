@@ -54,6 +54,26 @@ class RestTest {
     }
 
     @Test
+    void createsWithTheTokenOfTheIdIfTheProviderRefusesOneForAllDocuments() {
+        var strict = new SocketIoServiceFactory(machine.platform(), ServiceEndpoint.at("http://service", "acme"),
+                (request, outcome) -> {
+                    if (request.documentId().equals("mine")) {
+                        outcome.succeeded("token of mine");
+                    } else {
+                        outcome.failed(Failure.permanent(403, "no access"));
+                    }
+                });
+        for (String refused : List.of("", "theirs")) {
+            Result<String> id = new Result<>();
+            strict.create(refused, SummaryNode.Tree.EMPTY, id);
+            assertThat(id.failure.code()).isEqualTo(403);
+        }
+        strict.create("mine", SummaryNode.Tree.EMPTY, new Result<>());
+        assertThat(machine.requests).singleElement().satisfies(
+                exchange -> assertThat(exchange.request.headers()).containsEntry("Authorization", "Basic token of mine"));
+    }
+
+    @Test
     void authenticatesToTheStorageWithTheToken() {
         document.latestSummary(new Result<>());
         assertThat(machine.requests.get(0).request.url())
