@@ -46,6 +46,7 @@
     <module>e2e/released</module>
     <module>server-stub</module>
     <module>service</module>
+    <module>integrations/spring</module>
     <module>samples</module>
     <module>samples/notes</module>
     <module>samples/game</module>

@@ -1,0 +1,147 @@
+// Connects pages to the routes of their backend, such as those of the Spring Boot starter.
+
+import type { TokenProvider } from "../thalweg.js";
+
+export interface BackendRequestOptions {
+    /**
+     * Replaces the global `fetch`, for example to add an `Authorization` header, or to send cookies to another origin.
+     * It must keep the headers of `init`.
+     */
+    readonly fetch?: (url: string, init: RequestInit) => Promise<Response>;
+}
+
+/** Options for `new ThalwegClient` and for `openText`, `openList` and `openTables`. */
+export interface BackendOptions {
+    readonly url: string;
+    readonly tenant: string;
+    readonly tokenProvider: TokenProvider;
+}
+
+const TIMEOUT_MILLIS = 20_000;
+/** A page that knows the last answer does not wait longer for a new one. */
+const PATIENCE_MILLIS = 2_000;
+
+/** An error in the form that clients expect of token providers. */
+class BackendError extends Error {
+    constructor(message: string, readonly status: number, readonly retryable: boolean) {
+        super(message);
+    }
+}
+
+/**
+ * Asks the backend for the address of the service, and returns it with a token provider. A browser remembers the answer in
+ * `localStorage`, and uses it while the backend is unreachable.
+ *
+ * ```js
+ * const client = new ThalwegClient(await backendOptions());
+ * ```
+ *
+ * @param base the URL below which the backend has the routes `service` and `token`; absolute outside of browsers
+ * @throws an error with `status` and `retryable`; the status is 401 if the user has to log in first
+ */
+export async function backendOptions(base = "/thalweg", options: BackendRequestOptions = {}): Promise<BackendOptions> {
+    const url = route(base, "service");
+    const known = recall(url);
+    let service: Service;
+    try {
+        const answer = parse(await get(url, options, known ? PATIENCE_MILLIS : TIMEOUT_MILLIS));
+        if (!answer) throw new BackendError(`${url} did not respond with a url and a tenant`, 0, true);
+        service = answer;
+        remember(url, service);
+    } catch (error) {
+        if (!known || (error instanceof BackendError && !error.retryable)) throw error;
+        service = known;
+    }
+    return { url: new URL(service.url, url).href, tenant: service.tenant, tokenProvider: backendTokens(base, options) };
+}
+
+/**
+ * Returns a provider that requests tokens from the backend, for pages that know the address of the service.
+ *
+ * @param base the URL below which the backend has the route `token`; absolute outside of browsers
+ */
+export function backendTokens(base = "/thalweg", options: BackendRequestOptions = {}): TokenProvider {
+    const url = route(base, "token");
+    return {
+        async fetchToken({ documentId }) {
+            // Such a token could create any document. After this refusal, `open` asks for that of its id.
+            if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
+            const { token } = await get(`${url}?document=${encodeURIComponent(documentId)}`, options, TIMEOUT_MILLIS);
+            if (typeof token !== "string") throw new BackendError(`${url} did not respond with a token`, 0, true);
+            return token;
+        },
+    };
+}
+
+function route(base: string, name: string): string {
+    const path = `${base.replace(/\/+$/, "")}/${name}`;
+    try {
+        return new URL(path, globalThis.location?.href).href;
+    } catch {
+        throw new TypeError(`the URL of the backend must be absolute here, was "${base}"`);
+    }
+}
+
+async function get(url: string, options: BackendRequestOptions, timeout: number): Promise<Record<string, unknown>> {
+    const send = options.fetch ?? fetch;
+    let response: Response;
+    let text: string;
+    try {
+        response = await send(url, {
+            // With these, Spring Security shows no password dialog, and does not return to this URL after a login.
+            headers: { Accept: "application/json", "X-Requested-With": "XMLHttpRequest" },
+            redirect: "manual",
+            signal: AbortSignal.timeout(timeout),
+        });
+        text = await response.text();
+    } catch (error) {
+        throw new BackendError(`cannot reach ${url}: ${String(error)}`, 0, true);
+    }
+    const { status } = response;
+    // A backend with a login page redirects to it.
+    if (status === 401 || response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
+        throw new BackendError("the user is not logged in", 401, false);
+    }
+    const body = object(text);
+    if (response.ok) return body ?? {};
+    // The error pages of a proxy are no refusals, and must not close documents.
+    const refused = status === 403 && body !== undefined;
+    const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
+    throw new BackendError(message, status, !refused);
+}
+
+function object(text: string): Record<string, unknown> | undefined {
+    try {
+        const value: unknown = JSON.parse(text);
+        return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : undefined;
+    } catch {
+        return undefined;
+    }
+}
+
+interface Service {
+    readonly url: string;
+    readonly tenant: string;
+}
+
+function parse({ url, tenant }: Record<string, unknown> = {}): Service | undefined {
+    return typeof url === "string" && typeof tenant === "string" ? { url, tenant } : undefined;
+}
+
+// Workers and Node.js have no storage, and a browser's may be blocked or full. Then the backend has to respond.
+
+function recall(url: string): Service | undefined {
+    try {
+        return parse(object(window.localStorage.getItem(`thalweg:${url}`) ?? ""));
+    } catch {
+        return undefined;
+    }
+}
+
+function remember(url: string, service: Service): void {
+    try {
+        window.localStorage.setItem(`thalweg:${url}`, JSON.stringify(service));
+    } catch {
+        // See above.
+    }
+}

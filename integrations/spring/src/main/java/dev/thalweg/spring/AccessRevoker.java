@@ -1,0 +1,20 @@
+package dev.thalweg.spring;
+
+/**
+ * Invalidates the tokens of a user and closes their connections. The user's pages then request new tokens, so they continue
+ * with the role that the {@link DocumentAuthorizer} now returns, or close with the status 403. Call it after the change of
+ * the role has been committed. Calls take up to a second.
+ */
+public interface AccessRevoker {
+    /**
+     * Invalidates a user's tokens for all documents.
+     *
+     * @param userId the {@code id} of {@link DocumentAuthorizer#user}
+     * @throws dev.thalweg.jvm.ServiceException if the tokens may still be valid; call it again then
+     * @throws IllegalArgumentException if the id is empty, has more than 256 characters, or is that of the backend
+     */
+    void revoke(String userId);
+
+    /** Does the same as {@link #revoke(String)} for the tokens of one document. */
+    void revoke(String userId, String documentId);
+}

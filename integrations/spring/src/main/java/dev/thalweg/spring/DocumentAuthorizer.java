@@ -1,0 +1,41 @@
+package dev.thalweg.spring;
+
+import dev.thalweg.json.JsonObject;
+import java.util.Optional;
+import org.springframework.security.core.Authentication;
+
+/**
+ * Decides who may open which document. Without such a bean, the application issues no tokens.
+ *
+ * <pre>
+ * &#64;Bean
+ * DocumentAuthorizer access(Boards boards) {
+ *     return (user, documentId) -&gt; boards.roleOf(user.getName(), documentId);
+ * }
+ * </pre>
+ *
+ * <p>It is called on the thread of a request when a page opens a document, and again before each token expires. To apply a
+ * change at once, call the {@link AccessRevoker}.
+ */
+@FunctionalInterface
+public interface DocumentAuthorizer {
+    /**
+     * Returns the role of a user in a document. It must not change anything, because other sites can cause the request.
+     *
+     * @param user       has logged in; never anonymous
+     * @param documentId any text that the user has sent, but not empty. The document may be of either kind, and may not
+     *                   exist yet
+     * @return empty if the user has no access
+     */
+    Optional<DocumentRole> roleOf(Authentication user, String documentId);
+
+    /**
+     * Returns what everyone in a document sees of a user. By default, {@code id} and {@code name} are both
+     * {@link Authentication#getName}.
+     *
+     * @return has a unique {@code id} of 1 to 256 characters, by which events and revocations refer to the user
+     */
+    default JsonObject user(Authentication user) {
+        return JsonObject.builder().put("id", user.getName()).put("name", user.getName()).build();
+    }
+}

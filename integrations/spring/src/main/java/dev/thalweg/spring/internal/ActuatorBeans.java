@@ -1,0 +1,103 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.embedded.EmbeddedMetrics;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.atomic.LongAdder;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Health, metrics and hidden secrets, for applications with Actuator. */
+@Configuration(proxyBeanMethods = false)
+public final class ActuatorBeans {
+    private static final String HEALTH_OF_BOOT_3 = "org.springframework.boot.actuate.health.HealthIndicator";
+
+    ActuatorBeans() {}
+
+    /* Spring Boot's annotation for this has moved, too. */
+    static final class OnHealthEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            return environment.getProperty("management.health.thalweg.enabled", Boolean.class,
+                    environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    @ConditionalOnMissingClass(HEALTH_OF_BOOT_3)
+    @Conditional(OnHealthEnabled.class)
+    static final class HealthOfBoot4 {
+        @Bean
+        @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
+        HealthIndicator thalwegHealthIndicator(Service service) {
+            return () -> {
+                Service.Status status = service.status();
+                return (status.up() ? Health.up() : Health.down()).withDetails(status.details()).build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = HEALTH_OF_BOOT_3)
+    @Conditional(OnHealthEnabled.class)
+    static final class HealthOfBoot3 {
+        @Bean
+        @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service) {
+            return () -> {
+                Service.Status status = service.status();
+                return org.springframework.boot.actuate.health.Health.status(status.up() ? "UP" : "DOWN")
+                        .withDetails(status.details()).build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(SanitizingFunction.class)
+    static final class Secrets {
+        /* With show-values, Actuator hides nothing by itself. */
+        @Bean
+        SanitizingFunction thalwegSecrets(ThalwegProperties properties) {
+            return data -> data.getValue() instanceof String value && properties.isSecret(value)
+                    ? data.withSanitizedValue() : data;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterRegistry.class)
+    static final class Metrics {
+        /* Not a MeterBinder: the registry would depend on the authorizer, which may depend on the registry. */
+        @Bean
+        SmartInitializingSingleton thalwegMetrics(ObjectProvider<MeterRegistry> registries, Service service,
+                DocumentTokens tokens, EditEvents events) {
+            return () -> registries.ifUnique(registry -> {
+                count(registry, "thalweg.token.requests", "issued", tokens.issued);
+                count(registry, "thalweg.token.requests", "refused", tokens.refused);
+                count(registry, "thalweg.events", "delivered", events.delivered);
+                count(registry, "thalweg.events", "failed", events.failed);
+                if (service instanceof LocalService local) {
+                    new EmbeddedMetrics(local.embedded()).bindTo(registry);
+                }
+            });
+        }
+
+        private static void count(MeterRegistry registry, String name, String outcome, LongAdder count) {
+            FunctionCounter.builder(name, count, LongAdder::doubleValue).tag("outcome", outcome).register(registry);
+        }
+    }
+}

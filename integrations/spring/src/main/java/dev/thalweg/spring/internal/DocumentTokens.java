@@ -1,0 +1,107 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.AuthenticationTrustResolver;
+import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
+import org.springframework.security.core.Authentication;
+
+/** Signs the tokens that the application's authorizer permits. */
+public final class DocumentTokens {
+    private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
+    /* The service lets tokens with these ids create any document, or read what Levee's clients have uploaded. */
+    private static final Set<String> RESERVED = Set.of("", "__new__", "_objects");
+
+    private final TokenIssuer issuer;
+    private final @Nullable DocumentAuthorizer authorizer;
+    private final String backend;
+    private final InstantSource clock;
+    final LongAdder issued = new LongAdder();
+    final LongAdder refused = new LongAdder();
+
+    DocumentTokens(TokenIssuer issuer, @Nullable DocumentAuthorizer authorizer, String backend, InstantSource clock) {
+        this.issuer = issuer;
+        this.authorizer = authorizer;
+        this.backend = backend;
+        this.clock = clock;
+    }
+
+    /** Returns whether a user has logged in. */
+    static boolean loggedIn(@Nullable Authentication user) {
+        return TRUST.isAuthenticated(user);
+    }
+
+    /**
+     * Returns a token of a user for a document.
+     *
+     * @throws Refusal if the user gets none
+     */
+    public String issue(@Nullable Authentication user, String documentId) throws Refusal {
+        if (user == null || !loggedIn(user)) {
+            throw refusal(401, "You are not logged in");
+        }
+        if (authorizer == null) {
+            throw refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
+        }
+        if (RESERVED.contains(documentId)) {
+            throw refusal(403, "Tokens are issued for one document, and '" + documentId + "' is not the id of one."
+                    + " To create a document, open it with an id that the application permits");
+        }
+        if (documentId.length() > ThalwegProperties.MAX_ID) {
+            throw refusal(403, "The id of the document has " + documentId.length() + " characters, the limit is "
+                    + ThalwegProperties.MAX_ID);
+        }
+        // Read first: a revocation while the authorizer runs then applies to this token, too.
+        Instant now = clock.instant();
+        DocumentRole role = authorizer.roleOf(user, documentId)
+                .orElseThrow(() -> refusal(403, "You have no access to this document"));
+        JsonObject claim = authorizer.user(user);
+        if (!(claim.get("id") instanceof JsonString id) || id.value().isEmpty()
+                || id.value().length() > ThalwegProperties.MAX_ID) {
+            throw new IllegalStateException("DocumentAuthorizer.user must return an id of 1 to "
+                    + ThalwegProperties.MAX_ID + " characters, was " + claim.get("id"));
+        }
+        if (id.value().equals(backend)) {
+            throw refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
+        }
+        String token = issuer.withClock(InstantSource.fixed(now)).sign(documentId, claim, switch (role) {
+            case VIEWER -> List.of(Scopes.READ);
+            case EDITOR -> Scopes.ALL;
+        });
+        issued.increment();
+        return token;
+    }
+
+    private Refusal refusal(int status, String message) {
+        refused.increment();
+        return new Refusal(status, message);
+    }
+
+    /** The reason why a user gets no token. Other exceptions, such as those of the authorizer, are no refusals. */
+    public static final class Refusal extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final int status;
+
+        private Refusal(int status, String message) {
+            super(message, null, false, false);
+            this.status = status;
+        }
+
+        /** Returns it with the code 401 or 403. */
+        public Failure failure() {
+            return Failure.permanent(status, String.valueOf(getMessage()));
+        }
+    }
+}

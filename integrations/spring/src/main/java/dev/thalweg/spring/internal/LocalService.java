@@ -1,0 +1,150 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+
+/** The service in the process of the application. */
+final class LocalService implements Service {
+    /** The version that Vert.x is built with. */
+    static final String NETTY = "4.2.17.Final";
+
+    private static final Log LOG = LogFactory.getLog(LocalService.class);
+
+    private final EmbeddedService service;
+    private final ThalwegClient client;
+    private final EditEvents events;
+
+    LocalService(ThalwegProperties properties, String key, EditEvents events, List<EmbeddedServiceCustomizer> customizers) {
+        requireNetty(LocalService.class.getClassLoader());
+        this.events = events;
+        EmbeddedService.Builder builder = builder(properties, key).onEdit(events::publishWhenStarted);
+        customizers.forEach(customizer -> customizer.customize(builder));
+        try {
+            service = builder.start();
+        } catch (ServerException e) {
+            throw new SetupException("The embedded Thalweg service cannot start: " + e.getMessage(),
+                    action(properties.embedded(), e), e);
+        }
+        client = service.client(properties.user());
+        LOG.info("Thalweg service started at " + service.address()
+                + (properties.embedded().inMemory() ? "; its documents are lost when it stops" : ""));
+    }
+
+    /** A dependency cannot override the version that the application's Spring Boot manages. */
+    static void requireNetty(ClassLoader loader) {
+        if (!ClassUtils.isPresent("io.netty.channel.IoHandlerFactory", loader)) {
+            throw new SetupException("The embedded Thalweg service needs Netty 4.2, but Spring Boot 3 selects Netty 4.1.",
+                    "Add <netty.version>" + NETTY + "</netty.version> to the <properties> of pom.xml, or"
+                            + " ext['netty.version'] = '" + NETTY + "' to build.gradle. If you import Spring Boot's BOM,"
+                            + " import io.netty:netty-bom:" + NETTY + " before it. A remote service (thalweg.url) works"
+                            + " with any Netty.");
+        }
+    }
+
+    private static EmbeddedService.Builder builder(ThalwegProperties properties, String key) {
+        ThalwegProperties.Embedded embedded = properties.embedded();
+        ThalwegProperties.Database database = embedded.database();
+        EmbeddedService.Builder builder = EmbeddedService.builder();
+        set("tenant", () -> builder.tenant(properties.tenant(), key));
+        set("embedded.host", () -> builder.host(embedded.host()).port(embedded.port()));
+        set("embedded.origins", () -> builder.origins(embedded.origins()));
+        Duration retention = embedded.retention();
+        if (retention != null) {
+            set("embedded.retention", () -> builder.retention(retention));
+        }
+        if (embedded.inMemory()) {
+            builder.inMemory();
+        } else if (database.url().isEmpty()) {
+            set("embedded.data", () -> builder.folder(Path.of(embedded.data())));
+        } else {
+            set("embedded.database.url",
+                    () -> builder.postgres(database.url(), orNull(database.username()), orNull(database.password())));
+        }
+        return builder;
+    }
+
+    private static void set(String property, Runnable setter) {
+        try {
+            setter.run();
+        } catch (IllegalArgumentException e) {
+            throw new SetupException("thalweg." + property + " is invalid: " + e.getMessage(),
+                    "Set it to another value.", e);
+        }
+    }
+
+    private static @Nullable String orNull(String value) {
+        return value.isEmpty() ? null : value;
+    }
+
+    private static String action(ThalwegProperties.Embedded embedded, ServerException failure) {
+        if (String.valueOf(failure.getMessage()).startsWith("cannot listen")) {
+            return "Set thalweg.embedded.port to a free port, and thalweg.embedded.host to an address of this machine."
+                    + " In tests, use @ThalwegTest.";
+        }
+        return embedded.database().url().isEmpty()
+                ? "Set thalweg.embedded.data to a folder that this process can write and no other one uses."
+                        + " In tests, use @ThalwegTest."
+                : "Check thalweg.embedded.database.url, thalweg.embedded.database.username and its password.";
+    }
+
+    EmbeddedService embedded() {
+        return service;
+    }
+
+    @Override
+    public String address() {
+        return service.address();
+    }
+
+    @Override
+    public ThalwegClient client() {
+        return client;
+    }
+
+    @Override
+    public void revoke(String userId, @Nullable String documentId) {
+        try {
+            if (documentId == null) {
+                service.revoke(userId);
+            } else {
+                service.revoke(userId, documentId);
+            }
+        } catch (ServerException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public Status status() {
+        EmbeddedService.Health health = service.health();
+        return new Status(health.up(), Map.of("service", "embedded", "url", address(), "message", health.message()));
+    }
+
+    @Override
+    public void close() {
+        events.abandon();
+        try {
+            service.close();
+        } catch (ServerException e) {
+            throw failed(e);
+        }
+    }
+
+    private static ServiceException failed(ServerException cause) {
+        ServiceException exception = new ServiceException(Failure.temporary(0, String.valueOf(cause.getMessage())));
+        exception.initCause(cause);
+        return exception;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/**
+ * Tells pages the address of the service, and gives them tokens. Both routes use GET and change nothing, so they need no
+ * CSRF token; other origins can read the responses only if the application's CORS rules permit it.
+ */
+final class PageRoutes {
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
+    private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::");
+
+    private final ThalwegProperties properties;
+    private final DocumentTokens tokens;
+    private final String address;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, String address) {
+        this.properties = properties;
+        this.tokens = tokens;
+        this.address = address;
+    }
+
+    RouterFunction<ServerResponse> routes() {
+        return RouterFunctions.route().GET(properties.path() + "/token", this::token)
+                .GET(properties.path() + "/service", this::service).build();
+    }
+
+    private ServerResponse token(ServerRequest request) {
+        try {
+            String token = tokens.issue(SecurityContextHolder.getContext().getAuthentication(),
+                    request.param("document").orElse(""));
+            return json(200, JsonObject.of("token", JsonValue.of(token)));
+        } catch (DocumentTokens.Refusal refusal) {
+            return json(refusal.failure().code(), JsonObject.of("message", JsonValue.of(refusal.failure().message())));
+        }
+    }
+
+    private ServerResponse service(ServerRequest request) {
+        return json(200, JsonObject.builder().put("url", url(request)).put("tenant", properties.tenant()).build());
+    }
+
+    private String url(ServerRequest request) {
+        if (!properties.publicUrl().isEmpty()) {
+            return properties.publicUrl();
+        }
+        URI own = URI.create(address);
+        String host = request.servletRequest().getServerName();
+        boolean anyAddress = properties.url().isEmpty() && ANY_ADDRESS.contains(properties.embedded().host());
+        String url = anyAddress ? own.getScheme() + "://" + host + ":" + own.getPort() + "/" : address;
+        boolean unreachable = (!anyAddress && LOOPBACK.contains(String.valueOf(own.getHost())))
+                || (request.servletRequest().isSecure() && !address.startsWith("https:"));
+        if (unreachable && !LOOPBACK.contains(host) && !warned.getAndSet(true)) {
+            LogFactory.getLog(PageRoutes.class).warn("Browsers on other machines cannot use the Thalweg service at " + address
+                    + ". Forward an address of your reverse proxy to it, and set thalweg.public-url to that address");
+        }
+        return url;
+    }
+
+    /* As bytes, so that the application's JSON settings do not apply. */
+    private static ServerResponse json(int status, JsonObject body) {
+        return ServerResponse.status(status).cacheControl(CacheControl.noStore()).contentType(MediaType.APPLICATION_JSON)
+                .body(body.toJson().getBytes(StandardCharsets.UTF_8));
+    }
+}

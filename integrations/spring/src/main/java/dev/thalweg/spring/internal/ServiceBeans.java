@@ -1,0 +1,86 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.spring.AccessRevoker;
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import java.time.InstantSource;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** The service, and the beans that use it. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ThalwegProperties.class)
+public final class ServiceBeans {
+    ServiceBeans() {}
+
+    static final class OnEmbedded implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return context.getEnvironment().getProperty("thalweg.url", "").isEmpty();
+        }
+    }
+
+    @Bean
+    TenantKey thalwegKey(ThalwegProperties properties) {
+        return new TenantKey(properties);
+    }
+
+    @Bean
+    EditEvents thalwegEvents(ConfigurableApplicationContext context) {
+        return new EditEvents(context);
+    }
+
+    /* Closed as a bean only if the application fails to start, and otherwise by ServiceLifecycle. */
+    @Bean
+    Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events,
+            ObjectProvider<EmbeddedServiceCustomizer> customizers) {
+        return properties.url().isEmpty()
+                ? new LocalService(properties, key.value, events, customizers.orderedStream().toList())
+                : new RemoteService(properties, key.issuer);
+    }
+
+    @Bean
+    ServiceLifecycle thalwegLifecycle(ConfigurableApplicationContext context, Service service, EditEvents events) {
+        return new ServiceLifecycle(context, service, events);
+    }
+
+    @Bean(destroyMethod = "")
+    @Conditional(OnEmbedded.class)
+    EmbeddedService thalwegEmbeddedService(Service service) {
+        return ((LocalService) service).embedded();
+    }
+
+    @Bean(destroyMethod = "")
+    @ConditionalOnMissingBean
+    ThalwegClient thalwegClient(Service service) {
+        return service.client();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    AccessRevoker thalwegRevoker(Service service, ThalwegProperties properties) {
+        return new Revoker(service, properties.user());
+    }
+
+    @Bean
+    DocumentTokens thalwegTokens(ThalwegProperties properties, TenantKey key,
+            ObjectProvider<DocumentAuthorizer> authorizers) {
+        DocumentAuthorizer authorizer = authorizers.getIfAvailable();
+        if (authorizer == null) {
+            LogFactory.getLog(ServiceBeans.class)
+                    .warn("Pages cannot open Thalweg documents until the application has a DocumentAuthorizer bean");
+        }
+        return new DocumentTokens(key.issuer, authorizer, properties.user(), InstantSource.system());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.thalweg.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+
+class DocumentTokensTest {
+    private static final DocumentAuthorizer EVERYONE = (user, documentId) -> Optional.of(DocumentRole.EDITOR);
+
+    private Instant now = Instant.ofEpochSecond(1000);
+
+    @Test
+    void withoutAnAuthorizerThereAreNoTokens() {
+        assertThat(refusal(null, user("ada"), "plan")).satisfies(failure -> {
+            assertThat(failure.code()).isEqualTo(403);
+            assertThat(failure.message()).contains("DocumentAuthorizer");
+        });
+    }
+
+    @Test
+    void anonymousUsersAreRefusedWhateverTheAuthorizerSays() {
+        var anonymous = new AnonymousAuthenticationToken("key", "anonymousUser", AuthorityUtils.createAuthorityList("NONE"));
+
+        assertThat(refusal(EVERYONE, anonymous, "plan").code()).isEqualTo(401);
+        assertThat(refusal(EVERYONE, null, "plan").code()).isEqualTo(401);
+        assertThat(refusal(EVERYONE, UsernamePasswordAuthenticationToken.unauthenticated("ada", ""), "plan").code())
+                .isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "__new__", "_objects"})
+    void idsThatReachOtherDocumentsAreRefused(String id) {
+        assertThat(refusal(EVERYONE, user("ada"), id).code()).isEqualTo(403);
+    }
+
+    @Test
+    void longIdsAreRefused() {
+        assertThat(refusal(EVERYONE, user("ada"), "x".repeat(257)).message()).contains("257", "256");
+    }
+
+    @Test
+    void noUserCanActAsTheBackend() {
+        assertThat(refusal(EVERYONE, user("backend"), "plan").message()).contains("thalweg.user");
+    }
+
+    @Test
+    void aTokenIsOlderThanARevocationDuringItsAuthorization() throws Exception {
+        String token = tokens((user, documentId) -> {
+            now = now.plusSeconds(5);
+            return Optional.of(DocumentRole.EDITOR);
+        }).issue(user("ada"), "plan");
+
+        assertThat(TestApplication.claims(token).number("iat")).isEqualTo(1000);
+    }
+
+    @Test
+    void theAuthorizerDescribesTheUser() throws Exception {
+        record Describing(JsonObject claim) implements DocumentAuthorizer {
+            @Override
+            public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
+                return Optional.of(DocumentRole.VIEWER);
+            }
+
+            @Override
+            public JsonObject user(Authentication user) {
+                return claim;
+            }
+        }
+        JsonObject claim = JsonObject.builder().put("id", "17").put("name", "Ada").build();
+
+        assertThat(TestApplication.claims(tokens(new Describing(claim)).issue(user("ada"), "plan")).object("user"))
+                .isEqualTo(claim);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> tokens(new Describing(JsonObject.EMPTY)).issue(user("ada"), "plan"))
+                .withMessageContaining("must return an id");
+    }
+
+    private DocumentTokens tokens(DocumentAuthorizer authorizer) {
+        return new DocumentTokens(new TokenIssuer("acme", "k".repeat(32)), authorizer, "backend", () -> now);
+    }
+
+    private Failure refusal(DocumentAuthorizer authorizer, Authentication user, String documentId) {
+        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, documentId)).failure();
+    }
+
+    private static Authentication user(String name) {
+        return UsernamePasswordAuthenticationToken.authenticated(name, "", List.of());
+    }
+}
