@@ -1274,6 +1274,8 @@ export type WebhookEvent =
       data: {
         tenant: string;
         document: string;
+        /** True if the document is local-first. */
+        localFirst?: boolean;
       };
     }
   | {
@@ -1283,8 +1285,12 @@ export type WebhookEvent =
       data: {
         tenant: string;
         document: string;
-        /** That of the latest edit. */
+        /** That of the latest edit, or the number of events of a local-first document. */
         sequenceNumber: number;
+        /** True if the document is local-first. */
+        localFirst?: boolean;
+        /** Who has edited, if the webhook asks for it. */
+        users?: string[];
       };
     }
   | {
@@ -1294,8 +1300,10 @@ export type WebhookEvent =
       data: {
         tenant: string;
         document: string;
-        /** That of the latest edit. */
+        /** That of the latest edit, or the number of events of a local-first document. */
         sequenceNumber: number;
+        /** True if the document is local-first. */
+        localFirst?: boolean;
       };
     }
   | {
@@ -1329,6 +1337,10 @@ export interface Webhook {
   url: string;
   /** What it receives. */
   events: WebhookEventType[];
+  /** Whether it also receives events about local-first documents. */
+  localFirst?: boolean;
+  /** Whether its events about edits name the users. */
+  users?: boolean;
   /** Whether events are sent. */
   enabled: boolean;
   /** Why it is switched off. */
@@ -1352,12 +1364,20 @@ export interface NewWebhook {
   url: string;
   /** All if absent. */
   events?: WebhookEventType[];
+  /** Whether it also receives events about local-first documents. */
+  localFirst?: boolean;
+  /** Whether its events about edits name the users. */
+  users?: boolean;
 }
 
 /** Changes a webhook. */
 export interface WebhookChange {
   url?: string;
   events?: WebhookEventType[];
+  /** Whether it also receives events about local-first documents. */
+  localFirst?: boolean;
+  /** Whether its events about edits name the users. */
+  users?: boolean;
   /** Switches it on or off. */
   enabled?: boolean;
 }

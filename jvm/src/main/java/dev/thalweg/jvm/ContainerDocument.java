@@ -3,12 +3,14 @@ package dev.thalweg.jvm;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.Quorum;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.StoredContainer;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.Listeners;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -18,6 +20,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -26,6 +29,7 @@ import dev.thalweg.presence.Latest;
 import dev.thalweg.presence.Presence;
 import dev.thalweg.presence.PresenceEvent;
 import dev.thalweg.presence.Workspace;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.Reading;
@@ -45,6 +49,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private final List<Answer<@Nullable Void>> waiting = new ArrayList<>();
     private final List<Value<?>> values = new ArrayList<>();
     private final @Nullable StoredContainer stored;
+    private final Listeners<JsonObject> editors = new Listeners<>();
     private Container container;
     private boolean closingStore;
     /* Whether the user has lost the right to write, and results may still be pending from before. */
@@ -220,8 +225,21 @@ final class ContainerDocument<T> extends SharedDocument<T> {
         };
     }
 
+    @Override
+    Listeners<JsonObject> editors() {
+        return editors;
+    }
+
     private void on(ContainerEvent event) {
         switch (event) {
+            case ContainerEvent.Sequenced sequenced -> {
+                String sender = sequenced.message().clientId();
+                // A writer is in the quorum from before its first operation until after its last one.
+                Quorum.Member writer = sender == null ? null : container.quorum().member(sender);
+                if (writer != null && !sequenced.local() && sequenced.message().type() == MessageType.OP) {
+                    editors.tell(writer.client().user());
+                }
+            }
             case ContainerEvent.Saved saved -> {
                 for (Answer<@Nullable Void> answer : takeWaiting()) {
                     answer.succeeded(null);

@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Listeners;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -80,7 +81,25 @@ public abstract class SharedDocument<T> extends Shared<T> {
         return () -> platform().execute(subscription::cancel);
     }
 
-    /** Notifies those listeners. */
+    /**
+     * Adds a listener that learns who has edited a service document. It is called after each batch of edits of another
+     * client was applied, right after the listeners of the data structures that have changed.
+     *
+     * @param listener receives the user of that client's token, with {@code id} and usually {@code name}; runs on the
+     *                 client's thread
+     * @throws IllegalStateException for a local-first document, whose events do not name users
+     */
+    public final Subscription onRemoteEdit(Consumer<? super JsonObject> listener) {
+        Subscription subscription = run(() -> editors().add(listener::accept));
+        return () -> platform().execute(subscription::cancel);
+    }
+
+    /** Returns the listeners of {@link #onRemoteEdit}. */
+    Listeners<JsonObject> editors() {
+        throw new IllegalStateException(name() + " is local-first, and its events do not name users");
+    }
+
+    /** Notifies the listeners of {@link #onReadOnlyChanged}. */
     final void readOnlyChanged(boolean readOnly) {
         readOnlyListeners.tell(readOnly);
     }

@@ -55,8 +55,16 @@ public interface ServerMonitor {
     default void sequenced(DocumentKey document, int sequenceNumber) {}
 
     /**
-     * Called after edits of a document of either kind were persisted, in their order. In a cluster, it is called on the
-     * node that owns the document.
+     * Called before edits of a local-first document are written, on a thread that may block. {@link #edited} follows
+     * unless that fails.
+     *
+     * @param events the number of its events without these edits
+     */
+    default void editingLocalFirst(DocumentKey document, int events) {}
+
+    /**
+     * Called when edits of a document of either kind are persisted, in their order and before any client is told. In a
+     * cluster, it is called on the node that owns the document.
      */
     default void edited(DocumentEdited edits) {}
 

@@ -46,6 +46,11 @@ record ServerMonitors(List<ServerMonitor> monitors) implements ServerMonitor {
     }
 
     @Override
+    public void editingLocalFirst(DocumentKey document, int events) {
+        all(monitor -> monitor.editingLocalFirst(document, events));
+    }
+
+    @Override
     public void edited(DocumentEdited edits) {
         all(monitor -> monitor.edited(edits));
     }

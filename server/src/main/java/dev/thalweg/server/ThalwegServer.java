@@ -39,7 +39,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -115,7 +117,7 @@ public final class ThalwegServer implements AutoCloseable {
         sync = new SyncService(outcomes -> {
             opened.add(new SharedJournal(journals.apply(outcomes), outcomes));
             return opened.getLast().journal();
-        }, shared, options.entries(), fatal.threads("thalweg-sync"));
+        }, shared, options.entries(), fatal.threads("thalweg-sync"), settings.monitor());
         Authority accounts = options.tenants().authority();
         // It is read in any case: the service may have run without accounts before.
         inJournal = new JournalAuthority(accounts == null ? new Revocations(clock) : accounts.revocations(),
@@ -240,7 +242,7 @@ public final class ThalwegServer implements AutoCloseable {
     }
 
     /**
-     * Returns access to the service documents for a program in this process, without a socket and a token. The program
+     * Returns access to documents of both kinds for a program in this process, without a socket and a token. The program
      * passes it to {@code ThalwegClient.at}:
      *
      * <pre>{@code
@@ -252,7 +254,7 @@ public final class ThalwegServer implements AutoCloseable {
      */
     public Function<Platform, ServiceFactory> access(DocumentAccess access) {
         ProgramAccess revocable = new ProgramAccess(authority, listener.connections(), System.currentTimeMillis());
-        return platform -> embedded.open(access, revocable, platform.timers());
+        return platform -> embedded.open(access, revocable, localFirst, platform);
     }
 
     /**
@@ -364,6 +366,42 @@ public final class ThalwegServer implements AutoCloseable {
     /** Returns the local-first documents that are open. */
     public List<DocumentKey> syncDocuments() {
         return sync.open();
+    }
+
+    /**
+     * Stores what clients in other processes have sent, disconnects them, and accepts no new ones. Programs with
+     * {@link #access} can go on until {@link #close}; they reconnect to the documents that these clients had open.
+     *
+     * @param moving time over which service documents are closed one after another
+     * @throws ServerException if a document was not closed in time
+     */
+    public synchronized void stopListening(Duration moving) throws ServerException {
+        if (closed) {
+            return;
+        }
+        listener.refuse();
+        Set<DocumentKey> ordered = new HashSet<>();
+        List<CompletableFuture<Void>> closing = new ArrayList<>();
+        for (OpenConnections.Entry remote : listener.connections().refuseTokens(STOPPING)) {
+            DocumentKey document = new DocumentKey(remote.claims().tenantId(), remote.claims().documentId());
+            if (remote.localFirst()) {
+                closing.add(sync.release(document, STOPPING));
+            } else {
+                ordered.add(document);
+            }
+        }
+        try {
+            for (DocumentKey document : ordered) {
+                closing.add(documents.close(document, STOPPING));
+                Thread.sleep(moving.dividedBy(ordered.size()));
+            }
+            CompletableFuture.allOf(closing.toArray(CompletableFuture[]::new)).get(STOP_SECONDS, TimeUnit.SECONDS);
+            listener.finish(REQUEST_MILLIS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new ServerException("the clients were not disconnected in an orderly way", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Completes accepted operations, disconnects the clients, and stops. Further calls do nothing. */

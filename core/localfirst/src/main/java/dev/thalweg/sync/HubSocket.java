@@ -307,14 +307,14 @@ final class HubSocket implements HubConnection {
                         ? JsonValue.of(pushes) : SyncJson.pushReply(reply).with("pushes", JsonValue.of(pushes)))),
                 why -> reject(why, pushes));
         if (left) {
-            hub.push(kind, join.peer(), runs, outcome);
+            hub.push(kind, join.peer(), runs, client.pushes(), outcome);
             return;
         }
         delayed = true;
         client.whenRead(() -> {
             delayed = false;
             if (!left) {
-                hub.push(kind, join.peer(), runs, outcome);
+                hub.push(kind, join.peer(), runs, client.pushes(), outcome);
             }
         });
     }

@@ -14,6 +14,7 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.replication.internal.SharedJournal;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -270,16 +271,23 @@ public final class SyncHub implements SyncTransport {
 
     @Override
     public void push(DocumentKind kind, String peer, List<EventRun> events, Outcome<PushReply> outcome) {
+        push(kind, peer, events, PushObserver.NONE, outcome);
+    }
+
+    /** Like {@link #push(DocumentKind, String, List, Outcome)}, with an observer. For Thalweg's own servers. */
+    public void push(DocumentKind kind, String peer, List<EventRun> events, PushObserver observer,
+            Outcome<PushReply> outcome) {
         if (VersionVectors.count(events) > limits.maxPush()) {
             outcome.failed(tooMuch(limits.maxPush()));
         } else if (storage instanceof SharedJournal) {
-            enqueueChecked(outcome, () -> merge(kind, peer, events, outcome));
+            enqueueChecked(outcome, () -> merge(kind, peer, events, observer, outcome));
         } else {
-            enqueue(outcome, () -> merge(kind, peer, events, outcome));
+            enqueue(outcome, () -> merge(kind, peer, events, observer, outcome));
         }
     }
 
-    private void merge(DocumentKind kind, String peer, List<EventRun> events, Outcome<PushReply> outcome) {
+    private void merge(DocumentKind kind, String peer, List<EventRun> events, PushObserver observer,
+            Outcome<PushReply> outcome) {
         Failure full = settings.refusal().get();
         if (full != null) {
             outcome.failed(full);
@@ -322,6 +330,7 @@ public final class SyncHub implements SyncTransport {
         Outcome<StreamExtent> written = new Outcome<>() {
             @Override
             public void succeeded(StreamExtent extent) {
+                observer.stored(document.size());
                 journal.compact();
                 // Others first: the sender may continue with presence that refers to these events.
                 resume(() -> {
@@ -344,6 +353,7 @@ public final class SyncHub implements SyncTransport {
             }
         };
         writing = true;
+        observer.storing(known);
         try {
             journal.append(document.encodeFrom(known), written);
         } catch (IllegalArgumentException e) {

@@ -23,7 +23,7 @@ class RelayTest {
         final HubConnection connection;
 
         Client(String peer, DocumentKind kind, boolean writes) {
-            connection = relay.connect(new SocketJoin(peer, kind, writes, false, null, "secret"), this, 0, false);
+            connection = relay.connect(new SocketJoin(peer, kind, writes, false, null, "secret", ""), this, 0, false);
         }
 
         Client(String peer) {

@@ -4,6 +4,7 @@ import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.server.ResourceLimits;
@@ -15,6 +16,7 @@ import dev.thalweg.server.session.Loop;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.sync.SyncHost;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -35,9 +37,10 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         return new EmbeddedServiceFactory(this, new Grant(access, null), new ClientTimers(timers));
     }
 
-    /** Does the same for an access that can be revoked. Not API. */
-    public ServiceFactory open(DocumentAccess access, ProgramAccess revocable, Timers timers) {
-        return new EmbeddedServiceFactory(this, new Grant(access, revocable), new ClientTimers(timers));
+    /** Does the same for an access that can be revoked, and that includes local-first documents. Not API. */
+    public ServiceFactory open(DocumentAccess access, ProgramAccess revocable, SyncHost localFirst, Platform client) {
+        return new EmbeddedLocalFirst(this, localFirst, new Grant(access, revocable), new ClientTimers(client.timers()),
+                client.ids());
     }
 
     /** A request that reads or writes stored documents. */

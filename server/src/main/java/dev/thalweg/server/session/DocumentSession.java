@@ -308,10 +308,12 @@ final class DocumentSession {
         lastMessage = batch.last();
         // The store can write the next batch during the broadcast.
         flush();
+        if (batch.operations() > 0) {
+            context.monitor().edited(batch.edits(key, context.now()));
+        }
         fanout.send(batch.frames(key.documentId()));
         if (batch.operations() > 0) {
             context.monitor().broadcast(key, batch.operations(), System.nanoTime() - batch.started());
-            context.monitor().edited(batch.edits(key, context.now()));
         }
         context.monitor().sequenced(key, batch.lastSequenceNumber());
         if (batch.ref() != null) {

@@ -4,6 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     private final SyncHub.Listener listener;
     private final Consumer<byte[]> frames;
     private @Nullable HubConnection connection;
+    private PushObserver pushes = PushObserver.NONE;
     private boolean left;
     /* These two are used on any thread instead, and are guarded by this. */
     private boolean slow;
@@ -31,6 +33,7 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     void join(SocketJoin join, String serviceId) {
         service.use(key, hub -> {
             if (!left) {
+                pushes = service.observer(key, join.user());
                 connection = hub.connect(join, serviceId, this, (double) System.currentTimeMillis());
             }
         }, this::notJoined);
@@ -93,6 +96,11 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
     @Override
     public void told(byte[] frame) {
         frames.accept(frame);
+    }
+
+    @Override
+    public PushObserver pushes() {
+        return pushes;
     }
 
     @Override

@@ -9,11 +9,13 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.HubSettings;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.ServiceId;
 import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncRequests;
@@ -57,6 +59,7 @@ public final class SyncService implements SyncHost {
     private final DocumentQueues queues;
     private final Journal journal;
     private final ServiceId id;
+    private final ServerMonitor monitor;
     private final long maxIdleMillis;
     private final Object journalLock = new Object();
     /* Guarded by this, like the fields below. */
@@ -90,6 +93,13 @@ public final class SyncService implements SyncHost {
      */
     public SyncService(Function<Executor, Journal> journals, ResourceLimits limits, EntryCheck entries,
             ThreadFactory threads) {
+        this(journals, limits, entries, threads, ServerMonitor.NONE);
+    }
+
+    /** Creates a service with all limits that reports edits to a monitor. */
+    public SyncService(Function<Executor, Journal> journals, ResourceLimits limits, EntryCheck entries,
+            ThreadFactory threads, ServerMonitor monitor) {
+        this.monitor = monitor;
         this.limits = limits.sync();
         settings = HubSettings.DEFAULT.withLimits(this.limits).withEntryCheck(entries)
                 .withPresence(SyncRequests.PRESENCE)
@@ -342,10 +352,20 @@ public final class SyncService implements SyncHost {
             }
 
             @Override
+            public PushObserver pushes() {
+                return observer(key, SyncRequests.user(body));
+            }
+
+            @Override
             public void encode(Runnable task) {
                 workers.execute(task);
             }
         }, outcome);
+    }
+
+    /** Returns the observer of a user's pushes. */
+    PushObserver observer(DocumentKey key, String user) {
+        return new MonitoredPush(monitor, key, user);
     }
 
     @Override

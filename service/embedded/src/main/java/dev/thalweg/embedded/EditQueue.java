@@ -21,8 +21,7 @@ final class EditQueue {
     private final Thread thread;
     /* In the order of their first edits. Guarded by this, like the fields below. */
     private final Map<PendingEdits.Key, PendingEdits> waiting = new LinkedHashMap<>();
-    private long added;
-    private long handled;
+    private boolean calling;
     private boolean stopped;
 
     private EditQueue(Consumer<? super DocumentEdited> listener) {
@@ -43,7 +42,6 @@ final class EditQueue {
             earlier.add(edits);
         } else if (!stopped) {
             waiting.put(key, new PendingEdits(edits));
-            added++;
             notifyAll();
         }
     }
@@ -59,7 +57,7 @@ final class EditQueue {
             // An interrupt that the listener has left must not fail its next call.
             Thread.interrupted();
             synchronized (this) {
-                handled++;
+                calling = false;
                 notifyAll();
             }
         }
@@ -73,14 +71,15 @@ final class EditQueue {
                 LOG.log(System.Logger.Level.DEBUG, "The thread of a listener ends only with its subscription", e);
             }
         }
+        calling = !stopped;
         return stopped ? null : waiting.remove(waiting.keySet().iterator().next()).merged();
     }
 
-    /** Waits until the edits so far are handled, at most until a time of {@link System#nanoTime}. */
+    /** Waits until all edits are handled, at most until a time of {@link System#nanoTime}. */
     synchronized void catchUp(long end) throws InterruptedException {
-        long target = added;
         // A listener that closes the service would wait for itself.
-        while (handled < target && !stopped && end - System.nanoTime() > 0 && !Thread.currentThread().equals(thread)) {
+        while ((calling || !waiting.isEmpty()) && !stopped && end - System.nanoTime() > 0
+                && !Thread.currentThread().equals(thread)) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
     }

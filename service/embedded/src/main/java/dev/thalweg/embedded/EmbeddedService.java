@@ -175,9 +175,9 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /**
-     * Stops the service. Listeners first get ten seconds to catch up. Then the clients of this application send their
-     * last edits and are closed, accepted edits are stored, and other clients are disconnected. Listeners get another ten
-     * seconds for these last edits, but cannot open documents any more. Further calls do nothing.
+     * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. Listeners then
+     * get ten seconds to catch up. After that, the clients of this application send their last edits and are closed.
+     * Listeners are told of these edits, too, but cannot open documents any more. Further calls do nothing.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
      */
@@ -198,7 +198,7 @@ public final class EmbeddedService implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        shutdown.add(Part.CLIENTS, () -> server.close(drain));
+        shutdown.add(Part.REMOTE_CLIENTS, () -> server.stopListening(drain));
         List<Exception> errors = new ArrayList<>();
         // An interrupt would end every wait, also that for the last writes.
         boolean interrupted = Thread.interrupted();

@@ -40,7 +40,7 @@ final class Observers implements ServerMonitor {
         deletions = deletions.andThen(deleted);
     }
 
-    /** Waits until the listeners have handled the edits so far, or the time is over. */
+    /** Waits until the listeners have handled all edits, or the time is over. */
     void catchUp(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (EditQueue queue : listeners) {

@@ -2,6 +2,7 @@ package dev.thalweg.service.webhooks;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -58,6 +59,8 @@ final class DocumentEvents implements ServerMonitor {
         volatile int edited;
         volatile long editedAt;
         volatile @Nullable String summary;
+        // The last edit of each user, until it is reported.
+        final ConcurrentMap<String, Integer> users = new ConcurrentHashMap<>();
         // Found in the store when the document was loaded or taken over.
         volatile int storedEdit;
         volatile long storedEditAt;
@@ -90,6 +93,7 @@ final class DocumentEvents implements ServerMonitor {
         }
 
         void reset() {
+            users.clear();
             edited = 0;
             editedAt = 0;
             summary = null;
@@ -156,6 +160,16 @@ final class DocumentEvents implements ServerMonitor {
                 restore(tracked);
             }
         });
+    }
+
+    @Override
+    public void edited(DocumentEdited edits) {
+        if (!edits.localFirst() && tenants.test(edits.tenantId())) {
+            Tracked tracked = documents.get(new DocumentKey(edits.tenantId(), edits.documentId()));
+            if (tracked != null) {
+                edits.users().forEach(user -> tracked.users.put(user, edits.version()));
+            }
+        }
     }
 
     @Override
@@ -298,6 +312,7 @@ final class DocumentEvents implements ServerMonitor {
             if (before == null || before.edited() != state.edited()) {
                 tracked.reportedAt = now;
             }
+            tracked.users.values().removeIf(last -> last <= state.edited());
             tracked.reported = state;
         }
         changed.clear();
@@ -349,7 +364,8 @@ final class DocumentEvents implements ServerMonitor {
         JsonObject number = JsonObject.of("sequenceNumber", JsonValue.of(last));
         int edited = reported.edited();
         if (last > edited && (all || now - tracked.reportedAt >= options.editInterval().toMillis())) {
-            events.add(Event.of(EventType.EDITED, key, born, String.valueOf(last), lastAt, number));
+            events.add(Event.of(EventType.EDITED, key, born, String.valueOf(last), lastAt, number)
+                    .by(tracked.users.keySet()));
             edited = last;
         }
         int idle = reported.idle();

@@ -1,17 +1,25 @@
 package dev.thalweg.service.webhooks;
 
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.accounts.Secrets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event for all webhooks of a tenant that select its type.
  *
  * @param id equal for equal events, so that an event which is found again after a crash can be recognized
- * @param payload JSON as recommended by Standard Webhooks: type, timestamp and data
+ * @param time when it occurred, in milliseconds since 1970
+ * @param users who has made the edits, or null if it is about something else
  */
-record Event(String id, String tenantId, EventType type, String payload) {
+record Event(String id, String tenantId, EventType type, long time, JsonObject data, @Nullable Set<String> users) {
+    /** The member of the data that marks an event about a local-first document. */
+    static final String LOCAL_FIRST = "localFirst";
     private static final int ID_LENGTH = 32;
 
     /**
@@ -30,11 +38,25 @@ record Event(String id, String tenantId, EventType type, String payload) {
         }
         String hash = Secrets.hash(String.join("\n", type.label(), document.tenantId(), document.documentId(),
                 String.valueOf(created), state));
-        return new Event("msg_" + hash.substring(0, ID_LENGTH), document.tenantId(), type,
-                payload(type, time, data.build()));
+        return new Event("msg_" + hash.substring(0, ID_LENGTH), document.tenantId(), type, time, data.build(), null);
     }
 
-    /** Returns the body of a request. */
+    /** Returns this event with the users who have made its edits. */
+    Event by(Set<String> editors) {
+        return new Event(id, tenantId, type, time, data, new TreeSet<>(editors));
+    }
+
+    boolean localFirst() {
+        return data.has(LOCAL_FIRST);
+    }
+
+    /** Returns the body of a request to a webhook that has asked for users, or not. */
+    String payload(boolean withUsers) {
+        return payload(type, time,
+                withUsers && users != null ? data.with("users", JsonArray.ofStrings(List.copyOf(users))) : data);
+    }
+
+    /** Returns JSON as recommended by Standard Webhooks: type, timestamp and data. */
     static String payload(EventType type, long time, JsonObject data) {
         return JsonObject.builder().put("type", type.label()).put("timestamp", Instant.ofEpochMilli(time).toString())
                 .put("data", data).build().toJson();

@@ -12,7 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param disabled the reason why nothing is sent, or null
  */
 record Webhook(String id, String tenantId, String url, Set<EventType> events, String secret,
-        @Nullable String formerSecret, long formerExpires, long created, long failing, @Nullable String disabled) {
+        @Nullable String formerSecret, long formerExpires, long created, long failing, @Nullable String disabled, Details details) {
+    /**
+     * What a webhook receives only if it asks for it.
+     *
+     * @param localFirst events about local-first documents
+     * @param users the users who have made edits
+     */
+    record Details(boolean localFirst, boolean users) {
+        static final Details NONE = new Details(false, false);
+    }
+
     Webhook {
         events = Set.copyOf(events);
     }

@@ -121,6 +121,8 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
         return JsonObject.builder().put("id", webhook.id()).put("url", webhook.url())
                 .put("events", JsonArray.ofStrings(webhook.events().stream().sorted().map(EventType::label).toList()))
                 .put("enabled", webhook.disabled() == null).putIfPresent("reason", webhook.disabled())
+                .putIfPresent("localFirst", webhook.details().localFirst() ? JsonValue.of(true) : null)
+                .putIfPresent("users", webhook.details().users() ? JsonValue.of(true) : null)
                 .put("created", webhook.created())
                 .putIfPresent("failingSince", webhook.failing() == 0 ? null : JsonValue.of((double) webhook.failing()))
                 .build();
@@ -140,6 +142,11 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
         return body.has("events") ? EventType.read(body.array("events").strings()) : absent;
     }
 
+    private static Webhook.Details details(JsonObject body, Webhook.Details absent) throws ProtocolException {
+        return new Webhook.Details(body.optionalBool("localFirst", absent.localFirst()),
+                body.optionalBool("users", absent.users()));
+    }
+
     private Response create(JsonObject body, String tenantId) throws AccountException, ProtocolException, SQLException {
         String url = policy.check(body.string("url")).toString();
         Set<EventType> events = events(body, EventType.ofDocuments());
@@ -147,7 +154,7 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
             throw new AccountException(409, "The tenant has " + MAX_WEBHOOKS + " webhooks, which is the limit");
         }
         Webhook webhook = new Webhook(Secrets.id(), tenantId, url, events, Signature.secret(), null, 0,
-                clock.getAsLong(), 0, null);
+                clock.getAsLong(), 0, null, details(body, Webhook.Details.NONE));
         store.add(webhook);
         changed.run();
         return Response.json(201, json(webhook).with("secret", JsonValue.of(webhook.secret())));
@@ -157,7 +164,7 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
         String url = body.optionalString("url");
         boolean enabled = body.optionalBool("enabled", webhook.disabled() == null);
         store.change(webhook.id(), url == null ? webhook.url() : policy.check(url).toString(),
-                events(body, webhook.events()),
+                events(body, webhook.events()), details(body, webhook.details()),
                 enabled ? null : webhook.disabled() == null ? SWITCHED_OFF : webhook.disabled());
         changed.run();
         Webhook after = store.webhook(webhook.id());

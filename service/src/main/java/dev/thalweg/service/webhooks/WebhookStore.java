@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Webhooks and their deliveries in SQLite or PostgreSQL. Thread-safe. Blocks. */
 final class WebhookStore {
+    private static final String WITH_DETAILS = " FROM account_webhook w"
+            + " LEFT JOIN account_webhook_details d ON d.webhook_id = w.id";
     private static final String WEBHOOKS = "SELECT w.id, w.tenant_id, w.url, w.events, w.secret, w.former_secret,"
-            + " w.former_expires, w.created, w.failing, w.disabled FROM account_webhook w"
+            + " w.former_expires, w.created, w.failing, w.disabled, d.local_first, d.users" + WITH_DETAILS
             + " JOIN account_tenant t ON t.id = w.tenant_id WHERE t.deleted IS NULL";
     private static final String DELIVERY = "webhook_id, event_id, type, payload, created, attempts, next_attempt,"
             + " finished, status, error";
@@ -30,7 +32,8 @@ final class WebhookStore {
         try {
             return new Webhook(row.getString(1), row.getString(2), row.getString(3),
                     EventType.read(List.of(row.getString(4).split(" "))), row.getString(5), row.getString(6),
-                    row.getLong(7), row.getLong(8), row.getLong(9), row.getString(10));
+                    row.getLong(7), row.getLong(8), row.getLong(9), row.getString(10),
+                    new Webhook.Details(row.getInt(11) != 0, row.getInt(12) != 0));
         } catch (ProtocolException e) {
             throw new SQLException("the database contains an unknown event; a later version has written it", e);
         }
@@ -47,11 +50,15 @@ final class WebhookStore {
 
     // ---- webhooks
 
-    /** Returns the tenants with webhooks that are switched on. */
-    Set<String> tenants() throws SQLException {
+    /**
+     * Returns the tenants with webhooks that are switched on.
+     *
+     * @param localFirst whether only those count that receive events about local-first documents
+     */
+    Set<String> tenants(boolean localFirst) throws SQLException {
         return new HashSet<>(database.run(work -> work.list(row -> row.getString(1), "SELECT DISTINCT w.tenant_id"
-                + " FROM account_webhook w JOIN account_tenant t ON t.id = w.tenant_id"
-                + " WHERE t.deleted IS NULL AND w.disabled IS NULL")));
+                + WITH_DETAILS + " JOIN account_tenant t ON t.id = w.tenant_id"
+                + " WHERE t.deleted IS NULL AND w.disabled IS NULL AND COALESCE(d.local_first, 0) >= ?", localFirst ? 1 : 0)));
     }
 
     /** Returns the webhooks of a tenant, the oldest first. */
@@ -67,15 +74,24 @@ final class WebhookStore {
     }
 
     void add(Webhook webhook) throws SQLException {
-        database.run(work -> work.update("INSERT INTO account_webhook (id, tenant_id, url, events, secret, created)"
+        database.write(work -> work.update("INSERT INTO account_webhook (id, tenant_id, url, events, secret, created)"
                 + " VALUES (?, ?, ?, ?, ?, ?)", webhook.id(), webhook.tenantId(), webhook.url(),
-                labels(webhook.events()), webhook.secret(), webhook.created()));
+                labels(webhook.events()), webhook.secret(), webhook.created())
+                + set(work, webhook.id(), webhook.details()));
+    }
+
+    private static int set(Transaction work, String id, Webhook.Details details) throws SQLException {
+        return work.update("INSERT INTO account_webhook_details (webhook_id, local_first, users)"
+                + " SELECT id, ?, ? FROM account_webhook WHERE id = ?"
+                + " ON CONFLICT (webhook_id) DO UPDATE SET local_first = excluded.local_first, users = excluded.users",
+                details.localFirst() ? 1 : 0, details.users() ? 1 : 0, id);
     }
 
     /** Changes the URL and events, and switches the webhook on or, with a reason, off. */
-    void change(String id, String url, Set<EventType> events, @Nullable String disabled) throws SQLException {
-        database.run(work -> work.update("UPDATE account_webhook SET url = ?, events = ?, disabled = ?, failing = NULL"
-                + " WHERE id = ?", url, labels(events), disabled, id));
+    void change(String id, String url, Set<EventType> events, Webhook.Details details, @Nullable String disabled)
+            throws SQLException {
+        database.write(work -> work.update("UPDATE account_webhook SET url = ?, events = ?, disabled = ?, failing = NULL"
+                + " WHERE id = ?", url, labels(events), disabled, id) + set(work, id, details));
     }
 
     /** Replaces the secret, which remains valid for some time. */
@@ -93,9 +109,11 @@ final class WebhookStore {
     /** Adds deliveries of an event to the webhooks that select it, unless they have them already. */
     static void add(Transaction work, Event event, long now) throws SQLException {
         work.update("INSERT INTO account_webhook_delivery (webhook_id, event_id, type, payload, created, attempts,"
-                + " next_attempt) SELECT id, ?, ?, ?, ?, 0, ? FROM account_webhook"
-                + " WHERE tenant_id = ? AND disabled IS NULL AND events LIKE ? ON CONFLICT DO NOTHING", event.id(),
-                event.type().label(), event.payload(), now, now, event.tenantId(), "%" + event.type().label() + " %");
+                + " next_attempt) SELECT id, ?, ?, CASE d.users WHEN 1 THEN ? ELSE ? END, ?, 0, ?" + WITH_DETAILS
+                + " WHERE tenant_id = ? AND disabled IS NULL AND events LIKE ? AND COALESCE(d.local_first, 0) >= ?"
+                + " ON CONFLICT DO NOTHING",
+                event.id(), event.type().label(), event.payload(true), event.payload(false), now, now, event.tenantId(),
+                "%" + event.type().label() + " %", event.localFirst() ? 1 : 0);
     }
 
     /** Adds a delivery for one webhook. */

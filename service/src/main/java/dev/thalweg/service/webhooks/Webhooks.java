@@ -1,7 +1,9 @@
 package dev.thalweg.service.webhooks;
 
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.accounts.Secrets;
 import dev.thalweg.service.accounts.TenantEndpoint;
@@ -10,6 +12,7 @@ import io.vertx.core.http.HttpClientOptions;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -22,7 +25,7 @@ import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 
 /**
- * Sends events about service documents to URLs that tenants register. The events and their deliveries are in the
+ * Sends events about documents to URLs that tenants register. The events and their deliveries are in the
  * database of accounts. Several services can share it.
  */
 public final class Webhooks implements AutoCloseable {
@@ -39,6 +42,7 @@ public final class Webhooks implements AutoCloseable {
     private final WebhookStore store;
     private final ReportedStates states;
     private final DocumentEvents documents;
+    private final LocalFirstEvents localFirst;
     private final TargetPolicy policy;
     private final Sender sender;
     private final Dispatcher dispatcher;
@@ -46,6 +50,7 @@ public final class Webhooks implements AutoCloseable {
     private final LongSupplier clock;
     private final ScheduledExecutorService thread;
     private volatile Set<String> tenants = Set.of();
+    private volatile Set<String> localFirstTenants = Set.of();
     private long turns;
 
     private Webhooks(Database database, DocumentStore documents, WebhookOptions options, Metrics metrics,
@@ -60,7 +65,10 @@ public final class Webhooks implements AutoCloseable {
             return created;
         });
         store = new WebhookStore(database);
-        states = new ReportedStates(database, Secrets.id());
+        String service = Secrets.id();
+        states = new ReportedStates(database, service);
+        localFirst = new LocalFirstEvents(new LocalFirstStates(database, service), options,
+                tenant -> localFirstTenants.contains(tenant), clock);
         this.documents = new DocumentEvents(documents, states, options, tenant -> tenants.contains(tenant), clock);
         sender = new Sender(policy, client);
         dispatcher = new Dispatcher(store, sender, options, metrics, thread, clock);
@@ -83,15 +91,28 @@ public final class Webhooks implements AutoCloseable {
             TargetPolicy policy, HttpClientOptions client, Duration pause, LongSupplier clock) throws SQLException {
         Webhooks webhooks = new Webhooks(Database.open(database), documents, options, metrics, policy, client, clock);
         // Before the first document is loaded.
-        webhooks.tenants = webhooks.store.tenants();
+        webhooks.readTenants();
         var unused = webhooks.thread.scheduleWithFixedDelay(webhooks::turn, 0, pause.toMillis(),
                 TimeUnit.MILLISECONDS);
         return webhooks;
     }
 
-    /** Returns the monitor that observes the documents. */
+    /** Returns the monitor that observes the documents. {@link #addTo} sets it, too. */
     public ServerMonitor monitor() {
-        return documents;
+        return ServerMonitor.of(List.of(documents, localFirst));
+    }
+
+    /**
+     * Returns settings with the {@link #monitor}, and with access to local-first documents, whose edits may not have been
+     * reported before a crash.
+     */
+    public ServerSettings addTo(ServerSettings settings) {
+        return settings.withMonitor(ServerMonitor.of(List.of(settings.monitor(), monitor()))).withLocalFirst(local -> {
+            SyncHost host = settings.localFirst().apply(local);
+            localFirst.use(host);
+            changed();
+            return host;
+        });
     }
 
     /** Returns the routes of a tenant. */
@@ -101,7 +122,8 @@ public final class Webhooks implements AutoCloseable {
 
     /* One at a time, so that an earlier result does not replace a later one. */
     private synchronized void readTenants() throws SQLException {
-        tenants = store.tenants();
+        tenants = store.tenants(false);
+        localFirstTenants = tenants.isEmpty() ? Set.of() : store.tenants(true);
     }
 
     private void changed() {
@@ -130,8 +152,10 @@ public final class Webhooks implements AutoCloseable {
                 long now = clock.getAsLong();
                 if (states.alive(now, database.exclusive() ? now : now - FAILED_MILLIS)) {
                     documents.claimAgain();
+                    localFirst.claimAgain();
                 }
                 documents.adopt();
+                localFirst.adopt();
                 store.clean(now - HISTORY_MILLIS);
             }
             metrics.waiting(store.waiting());
@@ -143,6 +167,7 @@ public final class Webhooks implements AutoCloseable {
     private void work() {
         try {
             documents.report(false);
+            localFirst.report(false);
             if (!tenants.isEmpty()) {
                 dispatcher.run();
             }
@@ -159,6 +184,7 @@ public final class Webhooks implements AutoCloseable {
     public void close() throws SQLException {
         Future<?> last = thread.submit(() -> {
             documents.report(true);
+            localFirst.report(true);
             states.stop();
             return null;
         });

@@ -46,7 +46,7 @@ class DocumentEventsTest {
         database.run(work -> work.update("INSERT INTO account_tenant (id, name, first_key, second_key, created)"
                 + " VALUES ('acme', 'Acme', 'a', 'b', 1)"));
         new WebhookStore(database).add(new Webhook("hook", "acme", "https://hooks.example.org/",
-                EventType.ofDocuments(), "whsec_", null, 0, 1, 0, null));
+                EventType.ofDocuments(), "whsec_", null, 0, 1, 0, null, Webhook.Details.NONE));
     }
 
     /** Starts a service. One that was started before has crashed if it has not been seen for an hour. */

@@ -8,7 +8,6 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.replication.MemoryJournal;
-import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
@@ -26,7 +25,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
@@ -58,8 +56,8 @@ final class WebhookService implements AutoCloseable {
                 () -> System.currentTimeMillis() + ahead.get());
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)
                 .withTenants(Tenants.of(Map.of())));
-        server = ThalwegServer.start(accounts.addTo(settings, Map.of(Webhooks.PATH, webhooks.endpoint()))
-                .withMonitor(ServerMonitor.of(List.of(metrics, webhooks.monitor()))), documents,
+        server = ThalwegServer.start(webhooks.addTo(accounts.addTo(settings, Map.of(Webhooks.PATH, webhooks.endpoint()))
+                .withMonitor(metrics)), documents,
                 outcomes -> new MemoryJournal());
         call("POST", "", "{'id':'acme','keys':['" + TENANT_KEY + "','" + TENANT_KEY + "']}");
     }

@@ -23,6 +23,11 @@ public interface HubConnection {
         /** Called for each binary message. */
         void told(byte[] frame);
 
+        /** Returns the observer of this client's pushes. */
+        default PushObserver pushes() {
+            return PushObserver.NONE;
+        }
+
         /** Runs a push on the thread of the hub; later if other clients have yet to read earlier ones. */
         default void whenRead(Runnable push) {
             push.run();

@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param binary whether it uses binary messages; it has a kind then
  * @param pull the body of its first pull, or null if it sends that later
  * @param relay the secret of a peer that joins the {@link Relay} instead of the document, or null
+ * @param user the id of the user of the token, or empty
  */
 public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary,
-        @Nullable JsonObject pull, @Nullable String relay) {
+        @Nullable JsonObject pull, @Nullable String relay, String user) {
     private static final int LONGEST_SECRET = 64;
 
     /** Creates a join of the document. */
     public SocketJoin(String peer, @Nullable DocumentKind kind, boolean writes, boolean binary,
             @Nullable JsonObject pull) {
-        this(peer, kind, writes, binary, pull, null);
+        this(peer, kind, writes, binary, pull, null, "");
     }
 
     /**
@@ -46,18 +47,19 @@ public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean write
             throw new ProtocolException("a join with relay must have a kind, no binary, and the secret of its peer_id");
         }
         return new SocketJoin(peer, kind == null ? null : DocumentKind.read(kind), writes, binary,
-                binary ? join.optionalObject("pull") : null, relay);
+                binary ? join.optionalObject("pull") : null, relay, "");
     }
 
-    /** Returns a copy for a client that may push or not. */
-    public SocketJoin withWrites(boolean allowed) {
-        return new SocketJoin(peer, kind, allowed, binary, pull, relay);
+    /** Returns a copy for a user who may push or not. */
+    public SocketJoin grantedTo(String userId, boolean mayWrite) {
+        return new SocketJoin(peer, kind, mayWrite, binary, pull, relay, userId);
     }
 
     /** Returns everything except the pull, for a server that loses its memory but keeps its connections. */
     public JsonObject toJson() {
         return JsonObject.builder().put("peer", peer).putIfPresent("kind", kind == null ? null : kind.label())
-                .put("writes", writes).put("binary", binary ? Frames.VERSION : 0).putIfPresent("relay", relay).build();
+                .put("writes", writes).put("binary", binary ? Frames.VERSION : 0).putIfPresent("relay", relay)
+                .putIfPresent("user", user.isEmpty() ? null : user).build();
     }
 
     /**
@@ -67,6 +69,7 @@ public record SocketJoin(String peer, @Nullable DocumentKind kind, boolean write
      */
     public static SocketJoin of(JsonValue json) throws ProtocolException {
         JsonObject object = JsonCasts.object(json, "a connection");
-        return read(object.string("peer"), object, object.optionalBool("writes", false));
+        return read(object.string("peer"), object, false).grantedTo(SyncRequests.user(object),
+                object.optionalBool("writes", false));
     }
 }

@@ -4,6 +4,7 @@ import dev.thalweg.ephemeral.EphemeralLimits;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -30,6 +31,7 @@ public final class SyncRequests {
     public static final int MAX_PRESENCE = 4 * 1024 * 1024;
     /** The default for the size of one client's presence, in characters. */
     public static final int MAX_CLIENT_PRESENCE = 1024 * 1024;
+    private static final String USER = "user";
     private static final int MAX_PEER = 200;
     /* A token has at most 16 KiB. */
     private static final int LONGEST_JOIN = 20 * 1024;
@@ -47,6 +49,11 @@ public final class SyncRequests {
         /** Runs a push, possibly after slow clients have read the earlier ones. */
         default void push(Runnable task) {
             task.run();
+        }
+
+        /** Returns the observer of a push. */
+        default PushObserver pushes() {
+            return PushObserver.NONE;
         }
 
         /** Runs a task that encodes a response, possibly on another thread. */
@@ -108,6 +115,16 @@ public final class SyncRequests {
         }
     }
 
+    /** Returns the body of a request with the user whom the service has authenticated, whatever the client claims. */
+    public static JsonObject from(String user, JsonObject body) {
+        return body.with(USER, JsonValue.of(user));
+    }
+
+    /** Returns the user that {@link #from} has set, or an empty text. */
+    public static String user(JsonObject body) {
+        return body.get(USER) instanceof JsonString user ? user.value() : "";
+    }
+
     /** Returns the body of an error response, with the member {@code error} that mizchi/converge uses. */
     public static JsonObject error(Failure failure) {
         JsonObject.Builder body = JsonObject.builder().put("code", failure.code()).put("message", failure.message())
@@ -134,7 +151,7 @@ public final class SyncRequests {
                     DocumentKind kind = SyncJson.readKind(body);
                     String peer = SyncJson.readPeer(body);
                     List<EventRun> events = SyncJson.readEvents(kind, body);
-                    target.push(() -> target.ask((hub, reply) -> hub.push(kind, peer, events, reply),
+                    target.push(() -> target.ask((hub, reply) -> hub.push(kind, peer, events, target.pushes(), reply),
                             encoded(target, SyncJson::pushReply, outcome)));
                 }
                 default -> throw new IllegalArgumentException("unknown request: " + name);

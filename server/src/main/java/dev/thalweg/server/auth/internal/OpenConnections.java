@@ -32,6 +32,8 @@ public final class OpenConnections implements AutoCloseable {
     /* Guarded by this. */
     private final Map<String, Set<Entry>> byUser = new HashMap<>();
     private final Map<Signer, Set<Entry>> bySigner = new HashMap<>();
+    /* Why new connections with a token are closed, or null. */
+    private volatile @Nullable String refusal;
 
     private record Signer(String tenant, @Nullable ByteBuffer key) {}
 
@@ -75,7 +77,17 @@ public final class OpenConnections implements AutoCloseable {
             Consumer<Access.Denied> end) {
         Entry entry = new Entry(credential, id, localFirst, scheduler, end);
         entry.replace(credential);
+        String reason = refusal;
+        if (reason != null && credential.key() != null) {
+            entry.close(reason);
+        }
         return entry;
+    }
+
+    /** Closes connections with a token as soon as they are added, and returns those that exist already. */
+    public List<Entry> refuseTokens(String reason) {
+        refusal = reason;
+        return list().stream().filter(entry -> entry.credential.key() != null).toList();
     }
 
     /** Returns all connections. */

@@ -123,7 +123,9 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.log(System.Logger.Level.ERROR, "cannot write a summary", e);
+                    // A task that is running when the service stops cannot schedule another one.
+                    LOG.log(thread.isShutdown() ? System.Logger.Level.DEBUG : System.Logger.Level.ERROR,
+                            "cannot write a summary", e);
                 }
             });
         } catch (RejectedExecutionException e) {

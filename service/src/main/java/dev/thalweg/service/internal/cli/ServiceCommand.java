@@ -223,8 +223,8 @@ public final class ServiceCommand {
         shutdown.add(Part.ACCOUNTS, opened);
         Webhooks sending = Webhooks.open(storage.tables(), storage.documents(), hooks, metrics);
         shutdown.add(Part.WEBHOOKS, sending);
-        ServerSettings complete = console.addTo(opened.addTo(settings, Map.of(Webhooks.PATH, sending.endpoint()))
-                .withMonitor(ServerMonitor.of(List.of(settings.monitor(), sending.monitor()))), opened,
+        ServerSettings complete = console.addTo(
+                sending.addTo(opened.addTo(settings, Map.of(Webhooks.PATH, sending.endpoint()))), opened,
                 storage.documents(), options.keys().keySet(), shutdown);
         return LeveeAccounts.addTo(complete, opened, storage.documents(), console.clients());
     }

@@ -18,20 +18,28 @@ import java.util.List;
 final class WebhookBodies {
     private static final Member TENANT = required("tenant", TEXT, "");
     private static final Member DOCUMENT = required("document", TEXT, "");
-    private static final Member LATEST = required("sequenceNumber", INTEGER, "That of the latest edit.");
+    private static final Member LATEST = required("sequenceNumber", INTEGER,
+            "That of the latest edit, or the number of events of a local-first document.");
+    private static final Member KIND = optional("localFirst", BOOLEAN, "True if the document is local-first.");
+    private static final Member EDITORS = optional("users", TEXT.list(), "Who has edited, if the webhook asks for it.");
+    private static final Member LOCAL_FIRST = optional("localFirst", BOOLEAN,
+            "Whether it also receives events about local-first documents.");
+    private static final Member USERS = optional("users", BOOLEAN, "Whether its events about edits name the users.");
     private static final Member EVENTS = required("events", ref("WebhookEventType").list(), "What it receives.");
 
     static final List<Definition> ALL = List.of(
             new Definition("WebhookEvent", "The body of a request to a webhook.", new Either(List.of(
-                    event("document.created", TENANT, DOCUMENT), event("document.edited", TENANT, DOCUMENT, LATEST),
-                    event("document.idle", TENANT, DOCUMENT, LATEST),
+                    event("document.created", TENANT, DOCUMENT, KIND),
+                    event("document.edited", TENANT, DOCUMENT, LATEST, KIND, EDITORS),
+                    event("document.idle", TENANT, DOCUMENT, LATEST, KIND),
                     event("document.summarized", TENANT, DOCUMENT,
                             required("summary", TEXT, "The id of its commit.")),
                     event("webhook.test", TENANT, required("webhook", TEXT, "The id of the webhook."))))),
             new Definition("WebhookEventType", "An event that a webhook can receive.", new Choice(
                     List.of("document.created", "document.edited", "document.idle", "document.summarized"))),
             new Definition("Webhook", "A URL that receives events.", object(required("id", TEXT, ""),
-                    required("url", TEXT, ""), EVENTS, required("enabled", BOOLEAN, "Whether events are sent."),
+                    required("url", TEXT, ""), EVENTS, LOCAL_FIRST, USERS,
+                    required("enabled", BOOLEAN, "Whether events are sent."),
                     optional("reason", TEXT, "Why it is switched off."),
                     required("created", INTEGER, "Milliseconds since 1970."),
                     optional("failingSince", INTEGER, "When the first attempt failed since the last that succeeded."),
@@ -40,9 +48,9 @@ final class WebhookBodies {
                     required("webhooks", ref("Webhook").list(), ""))),
             new Definition("NewWebhook", "A webhook to register.", object(
                     required("url", TEXT, "Begins with https:// and has a public address."),
-                    optional("events", ref("WebhookEventType").list(), "All if absent."))),
+                    optional("events", ref("WebhookEventType").list(), "All if absent."), LOCAL_FIRST, USERS)),
             new Definition("WebhookChange", "Changes a webhook.", object(optional("url", TEXT, ""),
-                    optional("events", ref("WebhookEventType").list(), ""),
+                    optional("events", ref("WebhookEventType").list(), ""), LOCAL_FIRST, USERS,
                     optional("enabled", BOOLEAN, "Switches it on or off."))),
             new Definition("WebhookSecret", "A new secret.", object(required("secret", TEXT, ""),
                     required("formerExpires", INTEGER, "Until then, requests are also signed with the former one."))),

@@ -8,6 +8,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
@@ -74,7 +75,7 @@ public final class SyncRoutes {
             TokenClaims claims = access.check(request, match);
             SyncRoute route = match.handler();
             ask(new Call(new DocumentKey(claims.tenantId(), claims.documentId()), exchange, workers), route.request(),
-                    route.hasBody() ? request.json() : JsonObject.EMPTY);
+                    SyncRequests.from(Credential.user(claims), route.hasBody() ? request.json() : JsonObject.EMPTY));
         } catch (Refusal e) {
             exchange.respond(error(Failure.permanent(e.status(), String.valueOf(e.getMessage()))));
         } catch (ProtocolException e) {

@@ -8,6 +8,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerLimits;
 import dev.thalweg.server.auth.Access;
+import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.quota.TokenBucket;
 import dev.thalweg.server.session.Frame;
@@ -179,7 +180,7 @@ public final class SyncSocket {
             peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
             end();
         });
-        SyncSubscription joined = host.connect(key, wanted.withWrites(claims.allows(Scopes.WRITE)),
+        SyncSubscription joined = host.connect(key, wanted.grantedTo(Credential.user(claims), claims.allows(Scopes.WRITE)),
                 new HubConnection.Client() {
                     @Override
                     public void told(String text) {
