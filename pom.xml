@@ -41,6 +41,7 @@
     <module>jvm</module>
     <module>jvm/journals</module>
     <module>jvm/cluster</module>
+    <module>integrations/jackson</module>
     <module>server</module>
     <module>service/embedded</module>
     <module>e2e/released</module>
@@ -75,6 +76,8 @@
     <flyway.version>13.12.0</flyway.version>
     <hikari.version>7.1.0</hikari.version>
     <jackson-jr.version>3.2.1</jackson-jr.version>
+    <jackson2.version>2.22.3</jackson2.version>
+    <jackson3.version>3.1.5</jackson3.version>
     <jacoco.version>0.8.14</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>

@@ -91,6 +91,11 @@
       </dependency>
       <dependency>
         <groupId>dev.thalweg</groupId>
+        <artifactId>thalweg-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.thalweg</groupId>
         <artifactId>thalweg-server</artifactId>
         <version>${project.version}</version>
       </dependency>
