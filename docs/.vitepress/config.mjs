@@ -19,6 +19,8 @@ const sidebar = [
     page("Add parts to a schema", "schema-changes"),
     page("Stores on devices", "stores"),
     page("Texts in editors", "editors"),
+    page("Records and JSON in Java", "values"),
+    page("Test without a server", "testing"),
     page("Glossary", "glossary"),
   ]),
   section("Service documents", [
@@ -55,6 +57,7 @@ const sidebar = [
     page("Security model", "security"),
     page("Webhooks", "webhooks"),
     page("Documents inside the service", "in-process"),
+    page("Java module path", "module-path"),
     page("Compatibility with Fluid", "fluid"),
     page("Levee's clients", "levee"),
   ], false),

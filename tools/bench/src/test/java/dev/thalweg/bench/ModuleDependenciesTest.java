@@ -1,6 +1,7 @@
 package dev.thalweg.bench;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -41,6 +42,7 @@ class ModuleDependenciesTest {
             Map.entry("jvm", CORE),
             Map.entry("jvm/journals", Set.of("core/replication", "jvm")),
             Map.entry("jvm/cluster", Set.of("core/base", "core/replication")),
+            Map.entry("integrations/jackson", Set.of("core/base")),
             Map.entry("server", Set.of("core/base", "core/protocol", "core/replication", "core/localfirst", "jvm")),
             Map.entry("server-stub", and("server", "jvm")),
             Map.entry("service/embedded", and("server", "jvm", "jvm/journals")),
@@ -83,6 +85,18 @@ class ModuleDependenciesTest {
                 }
             }
         }).check(CLASSES);
+    }
+
+    /* The module path permits neither. */
+    @Test
+    void noPackageIsSplitOrHiddenByItsLibrary() {
+        Map<String, Set<String>> modules = CLASSES.stream().collect(Collectors.groupingBy(JavaClass::getPackageName,
+                Collectors.mapping(type -> module(type).orElseThrow(), Collectors.toSet())));
+        modules.values().removeIf(found -> found.size() == 1);
+        assertThat(modules).as("packages in several modules").isEmpty();
+        noClasses().that().resideOutsideOfPackage("dev.thalweg.bench..").should().dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..impl..", "io.netty.util.internal..", "sun..", "jdk.internal..")
+                .check(CLASSES);
     }
 
     private static Optional<String> module(JavaClass type) {
