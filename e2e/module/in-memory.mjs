@@ -1,7 +1,7 @@
 // Uses ThalwegClient.inMemory(), and must end by itself. Prints the name of each part that works.
 // usage: node in-memory.mjs MODULE FOLDER, where FOLDER is empty
 import assert from "node:assert/strict";
-import { copyFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -104,6 +104,8 @@ assert.throws(() => service.client("Dan"), /closed/);
 await assert.rejects(ada.open("poll", schema), /closed/);
 console.log("closed");
 
+// Bundlers include a file whose name is a literal.
+assert.equal(/import\((\/\*[^*]*\*\/|\s)*"\.\/memory/.test(readFileSync(process.argv[2], "utf8")), false);
 // Like a bundle, the copy has no file with the service next to it.
 const copy = resolve(process.argv[3], "copy.mjs");
 copyFileSync(process.argv[2], copy);
