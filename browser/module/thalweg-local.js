@@ -6,6 +6,8 @@ const methods = TextDocument.prototype;
 methods.insert = function (position, text) { return DocumentFunctions.textInsert(this, position, text); };
 methods.delete = function (position, length) { DocumentFunctions.textDelete(this, position, length); };
 methods.encodeFrom = function (events) { return DocumentFunctions.textEncodeFrom(this, events); };
+// For the editor bindings, which import no compiled program. The member "constructor" belongs to TeaVM.
+methods[Symbol.for("thalweg.class")] = TextDocument;
 // Configurable, because a page may load this file from several addresses that import the same local.js.
 const configurable = true;
 Object.defineProperty(methods, "events", { configurable, get() { return DocumentFunctions.textEvents(this); } });

@@ -223,7 +223,8 @@ export function initializeText(text: { collaborative(): CollaborativeText }, con
     if (target.readOnly || target.length > 0 || contents.length === 0) {
         return false;
     }
-    if (!("versionVector" in text)) {
+    const Replica = Reflect.get(text, Symbol.for("thalweg.class")) as typeof TextDocument | undefined;
+    if (!Replica) {
         target.apply(contents);
         return true;
     }
@@ -232,7 +233,7 @@ export function initializeText(text: { collaborative(): CollaborativeText }, con
         return false;
     }
     const write = (agent: string): TextDocument => {
-        const replica = new (document.constructor as typeof TextDocument)(agent);
+        const replica = new Replica(agent);
         replica.collaborative().apply(contents);
         return replica;
     };

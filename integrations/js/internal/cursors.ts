@@ -103,6 +103,7 @@ export class Cursors {
     #values: ReturnType<Channel["others"]> | undefined;
     #timer: ReturnType<typeof setTimeout> | undefined;
     #moved = false;
+    #sentHead: JsonValue | undefined;
     readonly #unsubscribe: () => void;
 
     /** @param key identifies the text among those of the document */
@@ -144,30 +145,32 @@ export class Cursors {
         }
     }
 
-    /** Renews the selection after an edit, for editors that are opened later. */
+    /** Renews the selection after an edit: for editors that are opened later, or if others have typed at the caret. */
     edited(): void {
-        if (this.channel.expires && this.channel.sender === this) {
+        if (this.channel.sender === this) {
             this.#timer ??= setTimeout(() => this.#send(), RENEW_DELAY_MILLIS);
         }
     }
 
     #send(): void {
         const selection = this.#moved || this.channel.sender === this ? this.selection() : undefined;
+        const needed = this.#moved || this.channel.expires || selection?.head !== this.#position(this.#sentHead);
         this.#timer = undefined;
         this.#moved = false;
-        if (!selection || !this.user) {
+        if (!selection || !needed || !this.user) {
             return;
         }
         const { anchor, head } = selection;
         // A caret is attached to the next character, so it stays behind what its user types until it is sent again.
         const cursor = (position: number, other: number) => this.#cursor(position, position > other ? "before" : "after");
         const { name, color } = this.user;
+        this.#sentHead = cursor(head, anchor);
         this.channel.sender = this;
         this.channel.send({
             text: this.key,
             name: String(name).slice(0, MAX_NAME_LENGTH).replace(/\p{Surrogate}/gu, ""),
             ...(safeColor(color) && { color }),
-            head: cursor(head, anchor),
+            head: this.#sentHead,
             ...(anchor !== head && { anchor: cursor(anchor, head) }),
         });
     }

@@ -11,6 +11,7 @@ export {
 
 // This program has its own class of texts; JsDocumentFunctions.java explains why these are not among its methods.
 Object.assign(TextDocument.prototype, {
+    [Symbol.for("thalweg.class")]: TextDocument,
     insert(this: TextDocument, position: number, text: string) {
         return DocumentFunctions.textInsert(this, position, text);
     },

@@ -1,0 +1,215 @@
+// Keeps one editor view and one text equal.
+
+import type { Node } from "prosemirror-model";
+import { EditorState, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
+import { Transform, type Step } from "prosemirror-transform";
+import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
+import { Binding, type BindingOptions } from "../internal/binding.js";
+import { caretElement, selectionColor } from "../internal/cursors.js";
+import type { Edit } from "../thalweg-local.js";
+import { Mirror } from "./mirror.js";
+import { transformPosition } from "./spans.js";
+import { replaceChildren } from "./steps.js";
+import { write, writeSimple } from "./write.js";
+
+export interface PluginState {
+    /** The last document that was equal to the text, and the steps of the user since then. */
+    readonly base: Node | undefined;
+    readonly steps: readonly Step[];
+    readonly undoable: boolean;
+    readonly cursors: DecorationSet;
+    readonly connection: () => Connection | undefined;
+}
+
+/** Transactions of the binding have the decorations of the remote cursors under this key. */
+export const key = new PluginKey<PluginState>("thalweg");
+
+export class Connection {
+    readonly binding: Binding;
+    mirror: Mirror;
+    /** Whether one of the binding's transactions is being dispatched. */
+    dispatching = false;
+    /** False from the end of a plugin view to the start of the next. ProseMirror replaces them when its plugins change. */
+    attached = false;
+
+    constructor(readonly view: EditorView, options: BindingOptions) {
+        const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
+            if (this.attached) {
+                action(...args);
+            }
+        };
+        this.binding = new Binding(options, {
+            dom: view.dom,
+            changed: (edits) => this.#receive(edits),
+            selection: () => {
+                const { anchor, head } = view.state.selection;
+                return this.#isCurrent() ? { anchor: this.mirror.toText(anchor), head: this.mirror.toText(head) } : undefined;
+            },
+            select: whileAttached((offset) => this.#select(offset)),
+            cursorsChanged: whileAttached(() => this.#showCursors()),
+            // Updating the view evaluates the property "editable".
+            readOnlyChanged: whileAttached(() => this.#dispatch(view.state.tr)),
+        });
+        try {
+            this.mirror = this.#read();
+        } catch (error) {
+            this.binding.destroy();
+            throw error;
+        }
+    }
+
+    #read(): Mirror {
+        return new Mirror(this.view.state.schema, this.binding.text.contents());
+    }
+
+    #isCurrent(): boolean {
+        return this.view.state.doc === this.mirror.doc;
+    }
+
+    /** Shows the text in a new plugin view. The application cannot dispatch yet if that is part of a new editor view. */
+    attach(): void {
+        this.attached = true;
+        if (this.view.state.schema !== this.mirror.vocabulary.schema) {
+            this.mirror = this.#read();
+        }
+        if (!this.#isCurrent()) {
+            const tr = this.#catchUp();
+            if (key.getState(this.view.state)?.base === undefined) {
+                tr.setSelection(Selection.atStart(tr.doc));
+            }
+            this.#dispatch(tr, () => this.view.updateState(this.view.state.apply(tr)));
+        }
+    }
+
+    /** Writes what the user has changed. */
+    update(previous: EditorState): void {
+        const { state } = this.view;
+        if (!this.#isCurrent()) {
+            const { base, steps, undoable } = key.getState(state)!;
+            // The text is ahead of the mirror while earlier listeners are told of a change.
+            if (base === this.mirror.doc && this.binding.text.length === this.mirror.length) {
+                this.#write(steps, state.doc, undoable);
+            } else if (!this.dispatching) {
+                this.#dispatch(this.#catchUp());
+            }
+        }
+        if (!this.dispatching && !state.selection.eq(previous.selection) && this.view.hasFocus()) {
+            this.binding.selectionChanged();
+        }
+    }
+
+    #write(steps: readonly Step[], doc: Node, undoable: boolean): void {
+        const { mirror } = this;
+        try {
+            const typed = steps.length === 1 ? writeSimple(mirror, steps[0]!, doc) : undefined;
+            if (typed) {
+                this.binding.apply(typed, undoable);
+                return;
+            }
+            const { edits, revision, exact } = write(mirror, steps, doc);
+            // The text cannot hold everything, for example a link that runs a script. All editors must show the same.
+            const corrected = new Transform(doc);
+            if (!exact) {
+                const end = revision.end.position + doc.content.size - mirror.doc.content.size;
+                replaceChildren(corrected, revision.start.position, end, revision.nodes);
+            }
+            mirror.commit(revision);
+            mirror.doc = corrected.doc;
+            this.binding.apply(edits, undoable);
+        } catch (error) {
+            this.mirror = this.#read();
+            this.#dispatch(this.#catchUp());
+            throw error;
+        }
+        if (this.#isCurrent()) {
+            this.#showCursors();
+        } else {
+            this.#dispatch(this.#catchUp());
+        }
+    }
+
+    /* Returns a transaction that makes the editor show the mirror's document. */
+    #catchUp(): Transaction {
+        const { tr } = this.view.state;
+        replaceChildren(tr, 0, tr.doc.content.size, this.mirror.doc.content);
+        this.mirror.doc = tr.doc;
+        return tr;
+    }
+
+    #receive(edits: readonly Edit[]): void {
+        const { mirror } = this;
+        if (!this.attached || !this.#isCurrent()) {
+            mirror.receive(edits, new Transform(mirror.doc));
+            if (this.attached) {
+                this.#dispatch(this.#catchUp());
+            }
+            return;
+        }
+        const { tr, selection } = this.view.state;
+        // Steps do not tell where the text of a changed block has gone, but the edits do.
+        const { anchor, head } = selection;
+        const isStored = (position: number) => mirror.leaves[mirror.leafAt(position).index]!.block !== undefined;
+        const follow = (position: number, other: number) => transformPosition(mirror.toText(position), edits, position < other);
+        const ends = selection instanceof TextSelection && isStored(anchor) && isStored(head) && [follow(anchor, head), follow(head, anchor)];
+        mirror.receive(edits, tr);
+        if (ends) {
+            const [newAnchor, newHead] = [mirror.toEditor(ends[0]!), mirror.toEditor(ends[1]!)];
+            if (newAnchor !== tr.mapping.map(anchor) || newHead !== tr.mapping.map(head)) {
+                tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
+            }
+        }
+        this.#dispatch(tr);
+    }
+
+    #select(offset: number): void {
+        const { tr, selection } = this.view.state;
+        if (this.#isCurrent()) {
+            const position = this.mirror.toEditor(offset);
+            const resolved = tr.doc.resolve(position);
+            // Between blocks, the caret stays at the start of the second one, or else goes to the end of the first.
+            if (resolved.parent.inlineContent || !selection.empty || selection.head !== position + 1 || selection.$head.parent.content.size === 0) {
+                tr.setSelection(Selection.near(resolved, -1));
+            }
+            this.#dispatch(tr.scrollIntoView());
+            this.binding.selectionChanged();
+        }
+    }
+
+    #showCursors(): void {
+        const shown = key.getState(this.view.state)?.cursors;
+        if (this.#isCurrent() && !this.binding.composing && (shown !== DecorationSet.empty || this.binding.cursors().length > 0)) {
+            this.#dispatch(this.view.state.tr);
+        }
+    }
+
+    #decorations(doc: Node): DecorationSet {
+        const decorations = this.binding.cursors().flatMap((cursor) => {
+            const [anchor, head] = [cursor.anchor, cursor.head].map((offset) => doc.resolve(this.mirror.toEditor(offset)));
+            const { from, to, head: caret } = TextSelection.between(anchor!, head!);
+            const widget = Decoration.widget(caret, (view) => caretElement(view.dom.ownerDocument, cursor),
+                { key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1, ignoreSelection: true });
+            const style = `background-color: ${selectionColor(cursor)}`;
+            return from < to ? [widget, Decoration.inline(from, to, { class: "thalweg-selection", style })] : [widget];
+        });
+        return DecorationSet.create(doc, decorations);
+    }
+
+    #dispatch(tr: Transaction, dispatch = () => this.view.dispatch(tr)): void {
+        const { view, dispatching } = this;
+        const { state } = view;
+        tr.setMeta(key, tr.doc === this.mirror.doc ? this.#decorations(tr.doc) : DecorationSet.empty).setMeta("addToHistory", false);
+        if (state.storedMarks && !view.composing) {
+            tr.setStoredMarks(state.storedMarks);
+        }
+        this.dispatching = true;
+        try {
+            dispatch();
+            // A plugin that filters transactions, such as a limit of characters, must not hide the edits of others.
+            if (tr.docChanged && view.state === state && state.apply(tr) === state) {
+                view.updateState(EditorState.create({ doc: tr.doc, selection: tr.selection, plugins: state.plugins }));
+            }
+        } finally {
+            this.dispatching = dispatching;
+        }
+    }
+}

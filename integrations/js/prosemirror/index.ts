@@ -1,0 +1,130 @@
+// The binding of ProseMirror to a SharedString or a local-first text.
+
+import type { Node, Schema } from "prosemirror-model";
+import { Plugin, type Command, type Transaction } from "prosemirror-state";
+import { DecorationSet } from "prosemirror-view";
+import { collaborativeText, initializeText, type BindingOptions, type Text } from "../internal/binding.js";
+import type { CollaborativeText } from "../thalweg-local.js";
+import { Connection, key, type PluginState } from "./connection.js";
+import { Mirror } from "./mirror.js";
+import { Vocabulary } from "./schema.js";
+import { contentsOf } from "./write.js";
+
+export type { BindingOptions as CollaborationOptions };
+
+/**
+ * Returns a plugin that makes one editor show and edit a text. It replaces the editor's document, and the plugin `history`.
+ *
+ * ```ts
+ * const plugins = [collaboration({ text, session, user: { name: "Ada" } }), keymap({ "Mod-z": undo, "Mod-y": redo })];
+ * new EditorView(element, { state: EditorState.create({ schema, plugins }) });
+ * ```
+ */
+export function collaboration(options: BindingOptions): Plugin {
+    const text = collaborativeText(options.text);
+    const isReadOnly = () => options.readOnly === true || text.readOnly;
+    let connection: Connection | undefined;
+    return new Plugin<PluginState>({
+        key,
+        state: {
+            init: () => ({ base: undefined, steps: [], undoable: true, cursors: DecorationSet.empty, connection: () => connection }),
+            apply(tr, value, before) {
+                const cursors = tr.getMeta(key) as DecorationSet | undefined;
+                if (cursors) {
+                    return { ...value, base: tr.doc, steps: [], undoable: true, cursors };
+                }
+                if (!tr.docChanged) {
+                    return value;
+                }
+                const { base, steps, undoable } = before.doc === connection?.mirror.doc ? { base: before.doc, steps: [], undoable: true } : value;
+                return {
+                    base,
+                    steps: [...steps, ...tr.steps],
+                    undoable: undoable && (tr.getMeta("addToHistory") !== false || steps.length > 0),
+                    cursors: value.cursors.map(tr.mapping, tr.doc),
+                    connection: value.connection,
+                };
+            },
+        },
+        filterTransaction(tr, state) {
+            if (!tr.docChanged || tr.getMeta(key)) {
+                return true;
+            }
+            // If plugins repaired the edits of others, each client would write the same repair.
+            const isRepair = connection?.dispatching && state !== connection.view.state && state.doc === connection.mirror.doc;
+            return !isRepair && !isReadOnly();
+        },
+        props: {
+            editable: () => !isReadOnly(),
+            decorations: (state) => key.getState(state)?.cursors,
+            handleDOMEvents: {
+                beforeinput(view, event) {
+                    const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
+                    if (command) {
+                        event.preventDefault();
+                        command(view.state, view.dispatch);
+                    }
+                    return command !== undefined;
+                },
+            },
+        },
+        view(view) {
+            if (connection?.attached && connection.view !== view) {
+                throw Object.assign(new Error("another editor uses this plugin: call collaboration() for each editor"), { code: "state" });
+            }
+            if (connection?.view !== view) {
+                connection?.binding.destroy();
+                connection = new Connection(view, options);
+            }
+            const own = connection;
+            own.attach();
+            return {
+                update: (_, previous) => own.update(previous),
+                destroy() {
+                    own.attached = false;
+                    // If only the list of plugins changes, a new plugin view takes over at once, with the undo steps.
+                    queueMicrotask(() => {
+                        if (connection === own && !own.attached) {
+                            connection = undefined;
+                            own.binding.destroy();
+                        }
+                    });
+                },
+            };
+        },
+    });
+}
+
+/** Undoes this user's last step. What others have written stays. */
+export const undo: Command = (state, dispatch) => {
+    const binding = key.getState(state)?.connection()?.binding;
+    return binding !== undefined && (dispatch ? binding.undo() : binding.canUndo);
+};
+
+/** Redoes the step that was undone last. */
+export const redo: Command = (state, dispatch) => {
+    const binding = key.getState(state)?.connection()?.binding;
+    return binding !== undefined && (dispatch ? binding.redo() : binding.canRedo);
+};
+
+/** Returns whether a transaction comes from the binding: it shows edits of others, undo, redo, or cursors. */
+export function isRemote(tr: Transaction): boolean {
+    return tr.getMeta(key) !== undefined;
+}
+
+/** Returns the document that an editor with a schema shows for a text. It needs no DOM. */
+export function readDocument(text: Text, schema: Schema): Node {
+    return new Mirror(schema, collaborativeText(text).contents()).doc;
+}
+
+/**
+ * Gives a new text its first content, which cannot be undone.
+ *
+ * A local-first text gets it if it has no history. It appears once, however many replicas do this with equal content.
+ * A `SharedString` gets it if it is empty, so call this only where the string is created, for example in `initialize`.
+ *
+ * @returns whether the text has changed
+ */
+export function setInitialContent(text: { collaborative(): CollaborativeText }, doc: Node): boolean {
+    return initializeText(text, contentsOf(Vocabulary.of(doc.type.schema), doc));
+}

@@ -1,0 +1,225 @@
+// A copy of the text, divided into leaves, with the document that it stands for.
+
+import { Fragment, Slice, type Node, type Schema } from "prosemirror-model";
+import { ReplaceStep, type Transform } from "prosemirror-transform";
+import { MARKER, readBlocks, sameJson, type Span } from "../internal/blocks.js";
+import type { Edit } from "../thalweg-local.js";
+import { readInline, readNodes, type Leaf, type Reading } from "./read.js";
+import { Vocabulary } from "./schema.js";
+import { applyEdits, changesOf, spansOf, type Change } from "./spans.js";
+import { replaceChildren } from "./steps.js";
+
+/* Each change can read the same long list again. */
+const MAX_SEPARATE_CHANGES = 20;
+
+/** The start of a leaf: its index, and its position in the text and in the editor. */
+export interface Boundary {
+    readonly index: number;
+    readonly offset: number;
+    readonly position: number;
+}
+
+/** Whole children of the document. */
+export interface Region {
+    readonly start: Boundary;
+    readonly end: Boundary;
+}
+
+/** What a region becomes by a change. */
+export interface Revision extends Region, Reading {}
+
+const START: Boundary = { index: 0, offset: 0, position: 0 };
+
+const lengthOf = (leaf: Leaf): number => leaf.block?.length ?? 0;
+
+/** Returns the number of characters of a leaf before its content. */
+export const markerLength = (leaf: Leaf): number => (leaf.block?.marker ? 1 : 0);
+
+/** Returns the index in the stored content of a leaf for an offset in its node. It is after hidden characters. */
+export function storedIndex(leaf: Leaf, offset: number): number {
+    let shift = 0;
+    for (const [index, size] of leaf.irregular) {
+        if (index + shift + size > offset) {
+            return Math.min(index, offset - shift);
+        }
+        shift += size - 1;
+    }
+    return offset - shift;
+}
+
+export class Mirror {
+    readonly vocabulary: Vocabulary;
+    doc: Node;
+    leaves: Leaf[];
+    /** The length of the text. */
+    length: number;
+    /* Where the last search has ended. The next one is usually near it. */
+    #near = START;
+
+    constructor(schema: Schema, contents: readonly Edit[]) {
+        this.vocabulary = Vocabulary.of(schema);
+        const { nodes, leaves } = readNodes(this.vocabulary, readBlocks(contents), schema.topNodeType.contentMatch, true);
+        this.doc = schema.topNodeType.create(null, nodes);
+        this.leaves = leaves;
+        this.length = leaves.reduce((sum, leaf) => sum + lengthOf(leaf), 0);
+    }
+
+    #next({ index, offset, position }: Boundary): Boundary {
+        const leaf = this.leaves[index]!;
+        return { index: index + 1, offset: offset + lengthOf(leaf), position: position + leaf.extent };
+    }
+
+    #previous({ index, offset, position }: Boundary): Boundary {
+        const leaf = this.leaves[index - 1]!;
+        return { index: index - 1, offset: offset - lengthOf(leaf), position: position - leaf.extent };
+    }
+
+    /* Returns the last leaf that begins at or before a position of the text or of the editor. */
+    #find(target: number, inText: boolean): Boundary {
+        const { leaves } = this;
+        let { index, offset, position } = this.#near;
+        while (index > 0 && (inText ? offset : position) > target) {
+            const leaf = leaves[--index]!;
+            offset -= lengthOf(leaf);
+            position -= leaf.extent;
+        }
+        for (; index < leaves.length - 1; index++) {
+            const leaf = leaves[index]!;
+            if ((inText ? offset + lengthOf(leaf) : position + leaf.extent) > target) {
+                break;
+            }
+            offset += lengthOf(leaf);
+            position += leaf.extent;
+        }
+        return this.#near = { index, offset, position };
+    }
+
+    /* The end of a block without a line feed belongs to that block. */
+    #findText(offset: number): Boundary {
+        const before = offset > 0 ? this.#find(offset - 1, true) : undefined;
+        const leaf = before && this.leaves[before.index]!;
+        return leaf?.type?.isTextblock && leaf.block?.closed === false ? before! : this.#find(offset, true);
+    }
+
+    /** Returns the leaf at a position of the editor. */
+    leafAt(position: number): Boundary {
+        return this.#find(position, false);
+    }
+
+    /** Returns the position in the text for one in the editor. */
+    toText(position: number): number {
+        const at = this.leafAt(position);
+        const leaf = this.leaves[at.index]!;
+        const inside = position - at.position - leaf.lead;
+        if (inside <= 0 || !leaf.block) {
+            return at.offset;
+        }
+        return at.offset + (inside >= leaf.size ? leaf.block.length : markerLength(leaf) + storedIndex(leaf, inside - 1));
+    }
+
+    /** Returns the position in the editor for one in the text. It is outside of blocks if that is. */
+    toEditor(offset: number): number {
+        const at = this.#findText(offset);
+        const leaf = this.leaves[at.index]!;
+        const start = at.position + leaf.lead;
+        const index = offset - at.offset - markerLength(leaf);
+        if (index < 0 || !leaf.type?.isTextblock) {
+            return start + (index < 0 ? 0 : leaf.size);
+        }
+        const inside = leaf.irregular.reduce((sum, [other, size]) => sum + (other < index ? size - 1 : 0), index);
+        return start + Math.min(1 + inside, leaf.size - (leaf.block?.closed ? 0 : 1));
+    }
+
+    /** Returns the children of the document with some leaves, and with the stored block on each side, which they can affect. */
+    around(first: Boundary, last: Boundary): Region {
+        const { leaves } = this;
+        const isStored = (index: number) => leaves[index]!.block !== undefined && leaves[index]!.type !== undefined;
+        let start = first;
+        for (let found = false; start.index > 0 && !(found && leaves[start.index]!.top); found ||= isStored(start.index)) {
+            start = this.#previous(start);
+        }
+        let end = this.#next(last);
+        for (let found = false; end.index < leaves.length && !(found && leaves[end.index]!.top); end = this.#next(end)) {
+            found ||= isStored(end.index);
+        }
+        return { start, end };
+    }
+
+    /** Returns what a region becomes by edits that begin at a position in it. The result can reach further. */
+    revise({ start, end }: Region, at: number, edits: readonly Edit[]): Revision {
+        const { doc, leaves } = this;
+        const stored = leaves.slice(start.index, end.index).flatMap(({ block }) => block ?? []);
+        // A first block without a marker is unchanged, and has inherited its containers before.
+        const inherited = start.offset > 0 ? stored[0]?.containers : undefined;
+        const blocks = readBlocks(applyEdits(stored.flatMap(spansOf), at - start.offset, edits), inherited);
+        const matchAt = ({ position }: Boundary) => doc.contentMatchAt(doc.resolve(position).index(0));
+        const last = end.index === leaves.length;
+        const reading = readNodes(this.vocabulary, blocks, matchAt(start), last);
+        if (last || reading.match === matchAt(end) && sameJson(blocks.at(-1)?.containers, stored.at(-1)?.containers)) {
+            return { start, end, ...reading };
+        }
+        return this.revise({ start, end: { index: leaves.length, offset: this.length, position: doc.content.size } }, at, edits);
+    }
+
+    /** Adopts a revision. The caller updates `doc`. */
+    commit({ start, end, leaves }: Revision): void {
+        this.leaves = this.leaves.slice(0, start.index).concat(leaves, this.leaves.slice(end.index));
+        this.length += leaves.reduce((sum, leaf) => sum + lengthOf(leaf), start.offset - end.offset);
+        this.#near = start;
+    }
+
+    /** Returns whether a change of only text in a leaf has the same positions in the editor, and leaves other leaves alone. */
+    isSimple(leaf: Leaf, growth: number): boolean {
+        return leaf.block !== undefined && leaf.type?.isTextblock === true && leaf.irregular.length === 0
+            && (leaf.block.marker !== undefined || leaf.size + growth > 2);
+    }
+
+    /** Adopts a simple change that begins at an index of a leaf's content. The caller updates `doc`. */
+    commitSimple(at: Boundary, index: number, edits: readonly Edit[], growth: number): void {
+        const leaf = this.leaves[at.index]!;
+        const block = { ...leaf.block!, content: applyEdits(leaf.block!.content, index, edits), length: leaf.block!.length + growth };
+        this.leaves[at.index] = { ...leaf, block, size: leaf.size + growth, extent: leaf.extent + growth };
+        this.length += growth;
+        this.#near = at;
+    }
+
+    /** Follows a change of the text, and adds the steps for it to a transform of `doc`. */
+    receive(edits: readonly Edit[], tr: Transform): void {
+        for (const change of changesOf(edits, MAX_SEPARATE_CHANGES).reverse()) {
+            if (!this.#receiveSimple(change, tr)) {
+                const region = this.around(this.#find(change.at, true), this.#find(change.at + change.length, true));
+                const revision = this.revise(region, change.at, change.edits);
+                replaceChildren(tr, revision.start.position, revision.end.position, revision.nodes);
+                this.commit(revision);
+            }
+            this.doc = tr.doc;
+        }
+    }
+
+    #receiveSimple({ at: offset, length, edits }: Change, tr: Transform): boolean {
+        const inserted: Span[] = [];
+        let growth = -length;
+        for (const edit of edits) {
+            if ("retain" in edit || "insert" in edit && (edit.insert.includes("\n") || edit.insert.includes(MARKER))) {
+                return false;
+            }
+            if ("insert" in edit) {
+                inserted.push(edit);
+                growth += edit.insert.length;
+            }
+        }
+        const at = this.#findText(offset);
+        const leaf = this.leaves[at.index];
+        const index = leaf ? offset - at.offset - markerLength(leaf) : -1;
+        if (!leaf || index < 0 || index + length > leaf.size - 2 || !this.isSimple(leaf, growth)) {
+            return false;
+        }
+        const { nodes } = inserted.length > 0 ? readInline(this.vocabulary, leaf.type!, inserted) : { nodes: Fragment.empty };
+        const from = at.position + leaf.lead + 1 + index;
+        if (nodes.size !== length + growth || tr.maybeStep(new ReplaceStep(from, from + length, new Slice(nodes, 0, 0))).failed) {
+            return false;
+        }
+        this.commitSimple(at, index, edits, growth);
+        return true;
+    }
+}

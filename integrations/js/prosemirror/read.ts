@@ -1,0 +1,257 @@
+// Computes the nodes of a document from stored blocks. docs/specifications/rich-text.md has the rules.
+
+import { Fragment, type Attrs, type ContentMatch, type Node, type NodeType } from "prosemirror-model";
+import { attrsOf, continued, LINE_BREAK, MARKER, NO_ATTRIBUTES, sharedDepth, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import { isBlockType, readAttrs, type Vocabulary } from "./schema.js";
+import { completeTable, type Draft } from "./tables.js";
+
+/** Characters of a block that do not take one position in the editor: their index in its content, and their size there. */
+export type Irregular = readonly (readonly [index: number, size: number])[];
+
+/** A block of the editor, a stored block, or usually both. The leaves of a document cover the editor and the text. */
+export interface Leaf {
+    /** Undefined for a block that is shown only because the schema requires it. */
+    readonly block: Block | undefined;
+    /** Undefined for a block that the schema has no place for. */
+    readonly type: NodeType | undefined;
+    /** The number of its positions in the editor before its node, which open and close containers. */
+    readonly lead: number;
+    /** The size of its node. */
+    readonly size: number;
+    /** The number of all its positions in the editor. */
+    readonly extent: number;
+    /** Whether it is the first leaf of a child of the document. */
+    readonly top: boolean;
+    readonly irregular: Irregular;
+    /** The stored entry of each container that it is shown in. */
+    readonly entries: readonly (Enclosure | undefined)[];
+}
+
+export interface Reading {
+    readonly nodes: Fragment;
+    readonly leaves: Leaf[];
+    /** The state of the document's content expression after the nodes. */
+    readonly match: ContentMatch;
+}
+
+interface Step {
+    readonly type: NodeType;
+    readonly attrs: Attrs;
+    readonly entry?: Enclosure;
+}
+
+/** Returns the inline nodes for the content of a block. */
+export function readInline(vocabulary: Vocabulary, parent: NodeType, content: readonly Span[]): { nodes: Fragment; irregular: Irregular } {
+    const { schema, lineBreak } = vocabulary;
+    const allowed = vocabulary.childrenOf(parent);
+    const nodes: Node[] = [];
+    const irregular: [number, number][] = [];
+    let index = 0;
+    for (const { insert, attributes = NO_ATTRIBUTES } of content) {
+        const marks = vocabulary.readMarks(attributes, parent);
+        if (insert === MARKER) {
+            const type = typeof attributes.$embed === "string" ? vocabulary.nodes.get(attributes.$embed) : undefined;
+            const attrs = type && type !== lineBreak && allowed.has(type) ? readAttrs(type, attrsOf(attributes)) : undefined;
+            const text = typeof attributes.$text === "string" && attributes.$text !== "" && type?.inlineContent ? schema.text(attributes.$text) : null;
+            const node = attrs && type!.createAndFill(attrs, text, marks);
+            if (node) {
+                nodes.push(node);
+            }
+            if (node?.nodeSize !== 1) {
+                irregular.push([index, node?.nodeSize ?? 0]);
+            }
+        } else if (!allowed.has(schema.nodes.text!)) {
+            insert.split("").forEach((_, i) => irregular.push([index + i, 0]));
+        } else if (parent.whitespace === "pre") {
+            nodes.push(schema.text(insert.replaceAll(LINE_BREAK, "\n"), marks));
+        } else {
+            (lineBreak && allowed.has(lineBreak) ? insert.split(LINE_BREAK) : [insert]).forEach((line, i) => {
+                if (i > 0) {
+                    nodes.push(lineBreak!.create(null, null, marks));
+                }
+                if (line !== "") {
+                    nodes.push(schema.text(line, marks));
+                }
+            });
+        }
+        index += insert.length;
+    }
+    return { nodes: Fragment.fromArray(nodes), irregular };
+}
+
+/** Calls a function for each node without child blocks, with the containers around it. */
+export function forEachLeaf(nodes: Fragment, start: number, visit: (node: Node, position: number, path: readonly Place[]) => void,
+    path: readonly Place[] = []): void {
+    nodes.forEach((node, offset) => {
+        if (node.isTextblock || node.childCount === 0) {
+            visit(node, start + offset, path);
+        } else {
+            forEachLeaf(node.content, start + offset + 1, visit, [...path, { node, position: start + offset }]);
+        }
+    });
+}
+
+/** A container in a document. All of its leaves have the same object in their paths. */
+export interface Place {
+    readonly node: Node;
+    readonly position: number;
+}
+
+class Reader {
+    readonly #root: Draft & { match: ContentMatch };
+    readonly #open: (Draft & { match: ContentMatch })[];
+    readonly #entries = new Map<Node, Enclosure | undefined>();
+    readonly #shown = new Map<Node, { readonly index: number; readonly irregular: Irregular }>();
+    readonly #blocks: Block[] = [];
+
+    constructor(private readonly vocabulary: Vocabulary, match: ContentMatch) {
+        this.#root = { type: vocabulary.schema.topNodeType, attrs: {}, children: [], match };
+        this.#open = [this.#root];
+    }
+
+    add(block: Block): void {
+        const { nodes, paragraph } = this.vocabulary;
+        const type = nodes.get(block.type);
+        const attrs = type && isBlockType(type) ? readAttrs(type, block.attrs) : undefined;
+        if (attrs && type!.isLeaf && block.content.length > 0) {
+            this.add({ ...block, content: [], closed: false, length: 1 });
+            this.add({ ...block, type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(block.containers), marker: undefined, length: block.length - 1 });
+            return;
+        }
+        this.#blocks.push(block);
+        const chain = this.#chain(block.containers);
+        if (!(attrs && this.#place(block, chain, { type: type!, attrs }))) {
+            this.#place(block, chain, { type: paragraph, attrs: readAttrs(paragraph) ?? {} });
+        }
+    }
+
+    /* Keeps the known containers that lead, without a gap, to one that can hold blocks: a list and its item, for example. */
+    #chain(containers: readonly Enclosure[]): Step[] {
+        const { vocabulary } = this;
+        const known: Step[] = [];
+        for (const entry of containers) {
+            const type = vocabulary.nodes.get(entry.type);
+            const attrs = type?.isBlock && !isBlockType(type) ? readAttrs(type, entry.attrs) : undefined;
+            if (attrs) {
+                known.push({ type: type!, attrs, entry });
+            }
+        }
+        const chain: Step[] = [];
+        for (let start = 0; start < known.length; start++) {
+            let parent = chain.at(-1)?.type ?? vocabulary.schema.topNodeType;
+            for (let end = start; end < known.length && vocabulary.childrenOf(parent).has(known[end]!.type); end++) {
+                parent = known[end]!.type;
+                const children = vocabulary.childrenOf(parent);
+                if (children.has(vocabulary.paragraph) || [...children].some(isBlockType)) {
+                    chain.push(...known.slice(start, end + 1));
+                    start = end;
+                    break;
+                }
+            }
+        }
+        return chain;
+    }
+
+    /* A block that the open containers have no room for begins new ones. If that does not help, it moves out of them. */
+    #place(block: Block, chain: readonly Step[], leaf: Step): boolean {
+        const common = sharedDepth(this.#open.slice(1).map(({ entry }) => entry!), chain.map(({ entry }) => entry!));
+        for (let depth = chain.length; depth >= 0; depth--) {
+            for (let shared = Math.min(common, depth); shared >= 0; shared--) {
+                const steps = [...chain.slice(shared, depth), leaf];
+                const fillers = steps.map(({ type, attrs }, i) => {
+                    const match = i === 0 ? this.#open[shared]!.match : steps[i - 1]!.type.contentMatch;
+                    return match.matchType(type) ? Fragment.empty : match.fillBefore(Fragment.from(type.create(attrs)));
+                });
+                if (!fillers.includes(null)) {
+                    this.#closeTo(shared);
+                    steps.forEach((step, i) => this.#append(step, fillers[i]!, step === leaf ? block : undefined));
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    #append({ type, attrs, entry }: Step, filler: Fragment, block: Block | undefined): void {
+        const parent = this.#open.at(-1)!;
+        parent.children.push(...filler.content);
+        parent.match = parent.match.matchFragment(filler)!.matchType(type)!;
+        if (block) {
+            const { nodes, irregular } = readInline(this.vocabulary, type, block.content);
+            const node = type.create(attrs, nodes);
+            this.#shown.set(node, { index: this.#blocks.length - 1, irregular });
+            parent.children.push(node);
+        } else {
+            const draft = { type, attrs, entry, children: [], match: type.contentMatch };
+            parent.children.push(draft);
+            this.#open.push(draft);
+        }
+    }
+
+    #closeTo(depth: number): void {
+        while (this.#open.length > depth + 1) {
+            const { children, match } = this.#open.pop()!;
+            children.push(...match.fillBefore(Fragment.empty, true)?.content ?? []);
+        }
+    }
+
+    #build(draft: Draft | Node): Node {
+        if ("nodeSize" in draft) {
+            return draft;
+        }
+        if (draft.type.spec.tableRole === "table") {
+            completeTable(draft, this.vocabulary);
+        }
+        const node = draft.type.create(draft.attrs, draft.children.map((child) => this.#build(child)));
+        this.#entries.set(node, draft.entry);
+        return node;
+    }
+
+    finish(last: boolean): Reading {
+        this.#closeTo(last ? -1 : 0);
+        return this.#leaves(Fragment.fromArray(this.#root.children.map((child) => this.#build(child))));
+    }
+
+    #leaves(nodes: Fragment): Reading {
+        const leaves: { -readonly [Name in keyof Leaf]: Leaf[Name] }[] = [];
+        let next = 0;
+        const hideUntil = (index: number) => {
+            for (; next < index; next++) {
+                leaves.push({ block: this.#blocks[next], type: undefined, lead: 0, size: 0, extent: 0, top: false, irregular: [], entries: [] });
+            }
+        };
+        nodes.forEach((child) => {
+            let end = 0;
+            forEachLeaf(Fragment.from(child), 0, (node, position, path) => {
+                const shown = this.#shown.get(node);
+                hideUntil(shown?.index ?? 0);
+                leaves.push({
+                    block: shown && this.#blocks[next++],
+                    type: node.type,
+                    lead: position - end,
+                    size: node.nodeSize,
+                    extent: position + node.nodeSize - end,
+                    top: end === 0,
+                    irregular: shown?.irregular ?? [],
+                    entries: path.map((place) => this.#entries.get(place.node)),
+                });
+                end = position + node.nodeSize;
+            });
+            leaves.at(-1)!.extent += child.nodeSize - end;
+        });
+        hideUntil(this.#blocks.length);
+        return { nodes, leaves, match: this.#root.match };
+    }
+}
+
+/**
+ * Reads children of a document.
+ *
+ * @param match the state of the document's content expression before them
+ * @param last whether the document ends with them
+ */
+export function readNodes(vocabulary: Vocabulary, blocks: readonly Block[], match: ContentMatch, last: boolean): Reading {
+    const reader = new Reader(vocabulary, match);
+    blocks.forEach((block) => reader.add(block));
+    return reader.finish(last);
+}

@@ -1,0 +1,172 @@
+// The units in which two versions of a document are compared: starts and ends of blocks, characters and inline nodes.
+
+import type { Fragment, Node } from "prosemirror-model";
+import type { Step } from "prosemirror-transform";
+import { BLOCK_END, cleanText, embedMarker, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
+import type { Attributes } from "../thalweg-local.js";
+import { forEachLeaf, type Leaf, type Place } from "./read.js";
+import { isBlockType, storedName, writeAttrs, writeMarks, type Vocabulary } from "./schema.js";
+
+/** A block of the editor. */
+export interface Line {
+    readonly node: Node;
+    readonly position: number;
+    readonly path: readonly Place[];
+    /** In the old version, its leaf, and where that begins in the text. */
+    stored?: { readonly leaf: Leaf; readonly offset: number };
+    /** In the new version, the old block that its first remaining unit was in. */
+    origin?: Line | undefined;
+}
+
+export interface Unit {
+    /** `whole` is a block without content, such as a rule. */
+    readonly kind: "start" | "end" | "whole" | "inline";
+    /** Units can be matched if their keys are equal. */
+    readonly key: string;
+    /** What is stored for it. */
+    readonly text: string;
+    /** Of inline units. */
+    readonly attributes: Attributes;
+    readonly position: number;
+    readonly line: Line;
+    /** The same unit in the other version. */
+    match?: Unit | undefined;
+}
+
+/** Calls a function with the stored text and attributes of each inline node. */
+export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
+    visit: (text: string, attributes: Attributes, offset: number, node: Node) => void): void {
+    nodes.forEach((node, offset) => {
+        const marks = writeMarks(node.marks);
+        if (node.isText || node.type === vocabulary.lineBreak) {
+            visit(node.text?.replaceAll("\n", LINE_BREAK) ?? LINE_BREAK, marks, offset, node);
+        } else {
+            const content = node.textContent !== "" && !node.isLeaf && { $text: cleanText(node.textContent) };
+            visit(MARKER, { ...marks, ...embedMarker(storedName(node.type), writeAttrs(node)), ...content }, offset, node);
+        }
+    });
+}
+
+/** Returns the blocks and units of children of a document that begin at a position. */
+export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number): { lines: Line[]; units: Unit[] } {
+    const lines: Line[] = [];
+    const units: Unit[] = [];
+    forEachLeaf(nodes, start, (node, position, path) => {
+        const line = { node, position, path };
+        const add = (kind: Unit["kind"], key: string, text: string, at: number, attributes = NO_ATTRIBUTES) =>
+            units.push({ kind, key, text, attributes, position: at, line, match: undefined });
+        lines.push(line);
+        if (node.isTextblock) {
+            add("start", "start", MARKER, position);
+            forEachInline(vocabulary, node.content, (text, attributes, offset, child) => {
+                let at = position + 1 + offset;
+                for (const character of text) {
+                    if (!child.isText) {
+                        add("inline", text === MARKER ? `embed ${child.type.name}` : text, text, at, attributes);
+                    } else if (character !== MARKER) {
+                        add("inline", character, character < "\uD800" ? character : cleanText(character), at, attributes);
+                    }
+                    at += character.length;
+                }
+            });
+            add("end", "end", BLOCK_END, position + node.nodeSize - 1);
+        } else if (isBlockType(node.type)) {
+            add("whole", `block ${node.type.name}`, MARKER + BLOCK_END, position);
+        }
+    });
+    return { lines, units };
+}
+
+/** A range of the old document that steps have not replaced, and how far they have moved it. */
+interface Kept {
+    readonly from: number;
+    readonly to: number;
+    readonly shift: number;
+}
+
+function keptRanges(steps: readonly Step[]): Kept[] {
+    let kept: Kept[] = [{ from: 0, to: Infinity, shift: 0 }];
+    for (const step of steps) {
+        const replaced: [start: number, end: number, growth: number][] = [];
+        step.getMap().forEach((start, end, newStart, newEnd) => replaced.push([start, end, newEnd - newStart - (end - start)]));
+        for (const [start, end, growth] of replaced.reverse()) {
+            const rest: Kept[] = [];
+            for (const { from, to, shift } of kept) {
+                if (from + shift < start) {
+                    rest.push({ from, to: Math.min(to, start - shift), shift });
+                }
+                if (to + shift > end) {
+                    rest.push({ from: Math.max(from, end - shift), to, shift: shift + growth });
+                }
+            }
+            kept = rest;
+        }
+    }
+    return kept;
+}
+
+function pair(old: Unit, unit: Unit): void {
+    if (old.match) {
+        old.match.match = undefined;
+    }
+    old.match = unit;
+    unit.match = old;
+}
+
+/** Calls a function for the unmatched units between matched ones, with ranges of indexes in both versions. */
+function forEachGap(before: readonly Unit[], after: readonly Unit[], visit: (i: number, iEnd: number, j: number, jEnd: number) => void): void {
+    const gaps: Parameters<typeof visit>[] = [];
+    for (let i = 0, j = 0; i <= before.length; i++, j++) {
+        const [iStart, jStart] = [i, j];
+        while (i < before.length && !before[i]!.match) {
+            i++;
+        }
+        while (j < after.length && !after[j]!.match) {
+            j++;
+        }
+        if (i > iStart || j > jStart) {
+            gaps.push([iStart, i, jStart, j]);
+        }
+    }
+    gaps.forEach((gap) => visit(...gap));
+}
+
+/** Matches the units that steps have left in place, and then equal ones at both ends of what they have replaced. */
+export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[]): void {
+    const kept = keptRanges(steps);
+    let range = 0;
+    let next = 0;
+    for (const old of before) {
+        while (kept[range]!.to <= old.position) {
+            range++;
+        }
+        const { from, shift } = kept[range]!;
+        if (from <= old.position) {
+            while (next < after.length && after[next]!.position < old.position + shift) {
+                next++;
+            }
+            if (after[next]?.position === old.position + shift && after[next]!.key === old.key) {
+                pair(old, after[next]!);
+            }
+        }
+    }
+    forEachGap(before, after, (i, iEnd, j, jEnd) => {
+        while (i < iEnd && j < jEnd && before[i]!.key === after[j]!.key) {
+            pair(before[i++]!, after[j++]!);
+        }
+        while (i < iEnd && j < jEnd && before[iEnd - 1]!.key === after[jEnd - 1]!.key) {
+            pair(before[--iEnd]!, after[--jEnd]!);
+        }
+    });
+    // A split at the edge of a block becomes a whole block beside it, so that concurrent typing there stays in the old one.
+    forEachGap(before, after, (i, iEnd, j, jEnd) => {
+        if (i === iEnd && after[j]!.kind === "end" && after[jEnd]?.kind === "end" && after[jEnd].match) {
+            pair(after[jEnd].match, after[j]!);
+        } else if (i === iEnd && after[jEnd - 1]!.kind === "start" && after[j - 1]?.kind === "start" && after[j - 1]!.match) {
+            pair(after[j - 1]!.match!, after[jEnd - 1]!);
+        }
+    });
+    for (const unit of after) {
+        unit.line.origin ??= unit.match?.line;
+    }
+}

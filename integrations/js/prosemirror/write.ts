@@ -1,0 +1,300 @@
+// Translates a change of the editor into edits of the text. Only differences are written, so unknown content stays.
+
+import type { Node } from "prosemirror-model";
+import { ReplaceStep, type Step } from "prosemirror-transform";
+import { blockMarker, cleanText, MARKER, NO_ATTRIBUTES, sameJson, type Enclosure, type Span } from "../internal/blocks.js";
+import { randomId } from "../internal/hash.js";
+import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
+import { containersOfLines, inheritedEntries, storedEntries, withUnknown } from "./containers.js";
+import { markerLength, storedIndex, type Mirror, type Region, type Revision } from "./mirror.js";
+import { readInline } from "./read.js";
+import { storedName, writeAttrs, type Vocabulary } from "./schema.js";
+import { forEachInline, matchUnits, unitsOf, type Line, type Unit } from "./units.js";
+
+/**
+ * Translates typing and deleting inside a block, and lets the mirror adopt it.
+ *
+ * @returns undefined for all other steps
+ */
+export function writeSimple(mirror: Mirror, step: Step, doc: Node): Edit[] | undefined {
+    if (!(step instanceof ReplaceStep) || step.slice.openStart > 0 || step.slice.openEnd > 0) {
+        return undefined;
+    }
+    const { from, to, slice: { content } } = step;
+    const at = mirror.leafAt(from);
+    const leaf = mirror.leaves[at.index]!;
+    const index = from - at.position - leaf.lead - 1;
+    const growth = content.size - (to - from);
+    if (index < 0 || index + to - from > leaf.size - 2 || !mirror.isSimple(leaf, growth)
+        || splitsPair(leaf.block!.content, index) || splitsPair(leaf.block!.content, index + to - from)) {
+        return undefined;
+    }
+    const inserted: Span[] = [];
+    forEachInline(mirror.vocabulary, content, (text, attributes) => inserted.push({ insert: cleanText(text), attributes }));
+    if (inserted.some(({ insert }) => insert === "") || !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)) {
+        return undefined;
+    }
+    const edits = to > from ? [...inserted, { delete: to - from }] : inserted;
+    mirror.commitSimple(at, index, edits, growth);
+    mirror.doc = doc;
+    return [{ retain: at.offset + markerLength(leaf) + index }, ...edits];
+}
+
+function splitsPair(content: readonly Span[], index: number): boolean {
+    let rest = index;
+    for (const { insert } of content) {
+        if (rest < insert.length) {
+            return (insert.charCodeAt(rest) & 0xfc00) === 0xdc00;
+        }
+        rest -= insert.length;
+    }
+    return false;
+}
+
+/** Collects edits from the start of a text, and joins equal ones. */
+class EditList {
+    readonly edits: Edit[] = [];
+    #offset = 0;
+
+    constructor(start: number) {
+        this.#offset = start;
+    }
+
+    /** Keeps the text up to a position. */
+    skipTo(offset: number): void {
+        if (offset > this.#offset) {
+            this.retain(offset - this.#offset);
+        }
+    }
+
+    retain(length: number, attributes?: Attributes): void {
+        const last = this.edits.at(-1);
+        const joined = last && "retain" in last && sameJson(last.attributes, attributes) ? (this.edits.pop(), last.retain) : 0;
+        this.edits.push({ retain: joined + length, ...(attributes && { attributes }) });
+        this.#offset += length;
+    }
+
+    deleteTo(offset: number): void {
+        if (offset > this.#offset) {
+            const last = this.edits.at(-1);
+            const joined = last && "delete" in last ? (this.edits.pop(), last.delete) : 0;
+            this.edits.push({ delete: joined + offset - this.#offset });
+            this.#offset = offset;
+        }
+    }
+
+    insert(text: string, attributes: Attributes): void {
+        const last = this.edits.at(-1);
+        const joined = last && "insert" in last && sameJson(last.attributes, attributes) ? (this.edits.pop(), last.insert) : "";
+        this.edits.push({ insert: joined + text, attributes });
+    }
+
+    /** Inserts a unit. A block needs the attributes of its marker. */
+    insertUnit({ kind, text, attributes }: Unit, marker: Attributes | undefined): void {
+        if (marker) {
+            this.insert(MARKER, withoutNulls(marker));
+        }
+        if (kind !== "start") {
+            this.insert(kind === "whole" ? text.slice(1) : text, text === MARKER ? withoutNulls(attributes) : attributes);
+        }
+    }
+}
+
+function withoutNulls(attributes: Attributes): Attributes {
+    return Object.fromEntries(Object.entries(attributes).filter(([, value]) => value !== null));
+}
+
+const hasMarker = ({ kind }: Unit) => kind === "start" || kind === "whole";
+
+function markerOf({ node }: Line, containers?: readonly Enclosure[]): Attributes {
+    return blockMarker(storedName(node.type), writeAttrs(node), containers);
+}
+
+/** Returns the attributes that turn some into others, with null for removed ones. */
+function difference(before: Attributes, after: Attributes): Record<string, JsonValue> {
+    const changed: Record<string, JsonValue> = {};
+    for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
+        if (!sameJson(before[name] ?? null, after[name] ?? null)) {
+            changed[name] = after[name] ?? null;
+        }
+    }
+    return changed;
+}
+
+/** Returns where a unit of the old version is stored. The range is empty for one that is only shown. */
+function storedRange({ kind, text, position, line }: Unit): readonly [number, number] {
+    const { leaf, offset } = line.stored!;
+    const end = offset + (leaf.block?.length ?? 0);
+    switch (kind) {
+        case "start":
+            return [offset, offset + markerLength(leaf)];
+        case "end":
+            return [end - (leaf.block?.closed ? 1 : 0), end];
+        case "whole":
+            return [offset, end];
+        case "inline": {
+            const start = offset + markerLength(leaf) + storedIndex(leaf, position - line.position - 1);
+            return leaf.block ? [start, start + text.length] : [offset, offset];
+        }
+    }
+}
+
+/** Two versions of a region, with their units matched. */
+class Comparison {
+    readonly #vocabulary: Vocabulary;
+    readonly #before: readonly Unit[];
+    readonly #after: readonly Unit[];
+    readonly #containers: ReadonlyMap<Line, Enclosure[]>;
+
+    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[]) {
+        const { start } = region;
+        this.#vocabulary = mirror.vocabulary;
+        const before = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, region.end.position), start.position);
+        const after = unitsOf(mirror.vocabulary, doc.content.cut(start.position, end), start.position);
+        let offset = start.offset;
+        let next = 0;
+        for (const leaf of mirror.leaves.slice(start.index, region.end.index)) {
+            if (leaf.type) {
+                before.lines[next++]!.stored = { leaf, offset };
+            }
+            offset += leaf.block?.length ?? 0;
+        }
+        matchUnits(before.units, after.units, steps);
+        this.#before = before.units;
+        this.#after = after.units;
+        this.#containers = new Map([
+            ...containersOfLines(before.lines, storedEntries(before.lines)),
+            ...containersOfLines(after.lines, inheritedEntries(after.lines, randomId)),
+        ]);
+    }
+
+    /**
+     * Returns the edits from the start of the region.
+     *
+     * @param repair whether to store, too, what the reader has added to or changed in the old version
+     */
+    edits(repair: boolean): Edit[] {
+        const edits = new EditList(this.region.start.offset);
+        const before = this.#before;
+        let next = 0;
+        let previous: Line | undefined;
+        const deleteUntil = (match: Unit | undefined) => {
+            if (next < before.length && before[next] !== match) {
+                edits.skipTo(storedRange(before[next]!)[0]);
+                while (next < before.length && before[next] !== match) {
+                    // Hidden characters between deleted ones are deleted, too.
+                    edits.deleteTo(storedRange(before[next++]!)[1]);
+                }
+            }
+            next++;
+        };
+        for (const unit of this.#after) {
+            const old = unit.match;
+            if (!old) {
+                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, previous ?? unit.line.origin, false) : undefined);
+                continue;
+            }
+            deleteUntil(old);
+            previous = old.line;
+            const [from, to] = storedRange(old);
+            edits.skipTo(from);
+            if (from < to) {
+                const changed = hasMarker(unit) ? this.#changedMarker(old.line, unit.line, repair) : this.#changedInline(old, unit);
+                if (changed && Object.keys(changed).length > 0) {
+                    edits.retain(hasMarker(unit) ? 1 : to - from, changed);
+                }
+                edits.skipTo(to);
+            } else if (repair || !this.#remainsImplied(old, unit)) {
+                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, old.line, true) : undefined);
+            }
+        }
+        deleteUntil(undefined);
+        return edits.edits;
+    }
+
+    /* Whether a unit that is only shown can stay so. */
+    #remainsImplied(old: Unit, { kind, line }: Unit): boolean {
+        const { node, stored } = old.line;
+        const sameMarker = node.sameMarkup(line.node) && sameJson(this.#containers.get(old.line), this.#containers.get(line));
+        return stored!.leaf.block ? kind === "end" || sameMarker : sameMarker && node.content.eq(line.node.content);
+    }
+
+    #marker(line: Line, old: Line | undefined, own: boolean): Attributes {
+        const stored = old?.stored!.leaf.block?.containers ?? [];
+        return markerOf(line, withUnknown(this.#vocabulary, this.#containers.get(line)!, stored, own));
+    }
+
+    #changedMarker(old: Line, line: Line, repair: boolean): Attributes {
+        const stored = old.stored!.leaf.block!.marker!;
+        const wanted = this.#marker(line, old, true);
+        const changed = difference(markerOf(old), markerOf(line));
+        if (old.node.type !== line.node.type) {
+            // Attributes that were hidden must not appear in the new type.
+            for (const name of Object.keys(line.node.type.spec.attrs ?? {}).map((attr) => `$.${attr}`)) {
+                if (name in stored && !(name in wanted)) {
+                    changed[name] = null;
+                }
+            }
+        }
+        if ((repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) && !sameJson(stored.$in, wanted.$in)) {
+            changed.$in = wanted.$in ?? null;
+        }
+        return changed;
+    }
+
+    #changedInline(old: Unit, unit: Unit): Attributes | undefined {
+        if (sameJson(old.attributes, unit.attributes)) {
+            return undefined;
+        }
+        const changed = difference(old.attributes, unit.attributes);
+        // Another program may have stored a removed mark under another key.
+        const { leaf, offset } = old.line.stored!;
+        let index = storedRange(old)[0] - offset - markerLength(leaf);
+        const stored = leaf.block!.content.find(({ insert }) => (index -= insert.length) < 0)?.attributes ?? NO_ATTRIBUTES;
+        for (const name of Object.keys(stored).filter((key) => key.includes(":") && !(key in unit.attributes))) {
+            const mark = this.#vocabulary.readMark(name, stored[name]);
+            if (mark && Object.keys(changed).some((key) => changed[key] === null && this.#vocabulary.readMark(key, old.attributes[key])?.eq(mark))) {
+                changed[name] = null;
+            }
+        }
+        return changed;
+    }
+}
+
+/**
+ * Translates any steps that lead from the mirror's document to another one.
+ *
+ * @returns the edits, and what the mirror reads after them, which `exact` tells to be the editor's document
+ */
+export function write(mirror: Mirror, steps: readonly Step[], doc: Node): { edits: Edit[]; revision: Revision; exact: boolean } {
+    const old = mirror.doc;
+    const common = Math.min(old.childCount, doc.childCount);
+    let [first, from, last, to] = [0, 0, 0, old.content.size];
+    while (first < common && old.child(first) === doc.child(first)) {
+        from += old.child(first++).nodeSize;
+    }
+    while (first + last < common && old.child(old.childCount - 1 - last) === doc.child(doc.childCount - 1 - last)) {
+        to -= old.child(old.childCount - 1 - last++).nodeSize;
+    }
+    const region = mirror.around(mirror.leafAt(from), mirror.leafAt(Math.max(from, to - 1)));
+    const growth = doc.content.size - old.content.size;
+    const comparison = new Comparison(mirror, region, doc, region.end.position + growth, steps);
+    const attempt = (repair: boolean) => {
+        const edits = comparison.edits(repair);
+        const revision = mirror.revise(region, region.start.offset, edits);
+        const exact = revision.nodes.eq(doc.content.cut(revision.start.position, revision.end.position + growth));
+        return { edits: [{ retain: region.start.offset }, ...edits], revision, exact };
+    };
+    const plain = attempt(false);
+    return plain.exact ? plain : attempt(true);
+}
+
+/** Returns the insertions for a whole document. They are the same for equal documents. */
+export function contentsOf(vocabulary: Vocabulary, doc: Node): Edit[] {
+    const { lines, units } = unitsOf(vocabulary, doc.content, 0);
+    let ids = 0;
+    const containers = containersOfLines(lines, inheritedEntries(lines, () => `i${++ids}`));
+    const edits = new EditList(0);
+    units.forEach((unit) => edits.insertUnit(unit, hasMarker(unit) ? markerOf(unit.line, containers.get(unit.line)) : undefined));
+    return edits.edits;
+}

@@ -1,0 +1,79 @@
+// The binding of Tiptap to a SharedString or a local-first text.
+
+import { createDocument, Extension, getSchema, type CommandProps, type Content, type Extensions } from "@tiptap/core";
+import type { Command } from "prosemirror-state";
+import { collaboration, redo, setInitialContent as setInitialDocument, undo, type CollaborationOptions } from "../prosemirror/index.js";
+import type { CollaborativeText } from "../thalweg-local.js";
+
+export { isRemote, type CollaborationOptions } from "../prosemirror/index.js";
+
+declare module "@tiptap/core" {
+    interface Commands<ReturnType> {
+        thalweg: {
+            /** Undoes this user's last step. What others have written stays. */
+            undo: () => ReturnType;
+            /** Redoes the step that was undone last. */
+            redo: () => ReturnType;
+        };
+    }
+}
+
+const adapt = (command: Command) => () => ({ editor, tr, dispatch }: CommandProps) => {
+    if (!dispatch) {
+        return command(editor.state);
+    }
+    // The binding dispatches its own transaction, after which Tiptap's would no longer apply.
+    tr.setMeta("preventDispatch", true);
+    return command(editor.state, editor.view.dispatch);
+};
+
+/**
+ * Makes an editor show and edit a text. It replaces the option `content`, and the extension `UndoRedo`.
+ *
+ * ```ts
+ * const extensions = [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text, session, user: { name: "Ada" } })];
+ * new Editor({ element, extensions });
+ * ```
+ */
+export const Collaboration = Extension.create<CollaborationOptions>({
+    name: "thalweg",
+    priority: 1000,
+
+    addProseMirrorPlugins() {
+        if (this.editor.extensionManager.extensions.some(({ name }) => name === "undoRedo")) {
+            console.warn("thalweg/tiptap has its own undo: use StarterKit.configure({ undoRedo: false })");
+        }
+        return [collaboration(this.options)];
+    },
+
+    dispatchTransaction({ transaction, next }) {
+        // TrailingNode would add a paragraph for each user who only clicks into the editor.
+        next(transaction.docChanged ? transaction : transaction.setMeta("skipTrailingNode", true));
+    },
+
+    addCommands: () => ({ undo: adapt(undo), redo: adapt(redo) }),
+
+    addKeyboardShortcuts() {
+        const run = (command: Command) => () => {
+            command(this.editor.state, this.editor.view.dispatch);
+            // Otherwise the browser would undo something.
+            return true;
+        };
+        return { "Mod-z": run(undo), "Shift-Mod-z": run(redo), "Mod-y": run(redo) };
+    },
+});
+
+/**
+ * Gives a new text its first content, which cannot be undone.
+ *
+ * A local-first text gets it if it has no history. It appears once, however many replicas do this with equal content.
+ * A `SharedString` gets it if it is empty, so call this only where the string is created, for example in `initialize`.
+ *
+ * @param content Tiptap's JSON, or HTML, which needs a DOM
+ * @param extensions those of the editor
+ * @returns whether the text has changed
+ * @throws if the extensions do not allow the content
+ */
+export function setInitialContent(text: { collaborative(): CollaborativeText }, content: Content, extensions: Extensions): boolean {
+    return setInitialDocument(text, createDocument(content, getSchema(extensions), {}, { errorOnInvalidContent: true }));
+}
