@@ -41,6 +41,7 @@
     <module>jvm</module>
     <module>jvm/journals</module>
     <module>jvm/cluster</module>
+    <module>integrations/richtext</module>
     <module>integrations/jackson</module>
     <module>server</module>
     <module>service/embedded</module>

@@ -1,0 +1,78 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Operations on objects of attributes, in which a value of the wrong type counts as absent. */
+final class Attributes {
+    static final JsonValue TRUE = JsonValue.of(true);
+
+    private Attributes() {}
+
+    static @Nullable String string(JsonObject object, String name) {
+        return object.get(name) instanceof JsonString string ? string.value() : null;
+    }
+
+    static String string(JsonObject object, String name, String absent) {
+        return object.get(name) instanceof JsonString string ? string.value() : absent;
+    }
+
+    static int integer(JsonObject object, String name, int absent) {
+        return object.get(name) instanceof JsonNumber number ? (int) number.value() : absent;
+    }
+
+    static JsonObject object(JsonObject object, String name) {
+        return object.get(name) instanceof JsonObject value ? value : JsonObject.EMPTY;
+    }
+
+    static JsonObject filter(JsonObject object, Predicate<String> names) {
+        JsonObject.Builder kept = JsonObject.builder();
+        for (int i = 0; i < object.size(); i++) {
+            if (names.test(object.name(i))) {
+                kept.put(object.name(i), object.value(i));
+            }
+        }
+        return kept.build();
+    }
+
+    static JsonObject without(JsonObject object, String name) {
+        return object.has(name) ? filter(object, other -> !other.equals(name)) : object;
+    }
+
+    /** Returns the members that differ, with null for those that were removed. */
+    static JsonObject difference(JsonObject before, JsonObject after) {
+        if (before.equals(after)) {
+            return JsonObject.EMPTY;
+        }
+        JsonObject changes = filter(after, name -> !Objects.equals(after.get(name), before.get(name)));
+        for (int i = 0; i < before.size(); i++) {
+            if (!after.has(before.name(i))) {
+                changes = changes.with(before.name(i), JsonNull.NULL);
+            }
+        }
+        return changes;
+    }
+
+    /** Applies the differences between two objects to a third, also inside nested objects. */
+    static JsonObject merge(JsonObject before, JsonObject after, JsonObject stored) {
+        JsonObject changes = difference(before, after);
+        JsonObject merged = stored;
+        for (int i = 0; i < changes.size(); i++) {
+            String name = changes.name(i);
+            if (changes.value(i) instanceof JsonNull) {
+                merged = without(merged, name);
+            } else if (changes.value(i) instanceof JsonObject value && stored.get(name) instanceof JsonObject present) {
+                merged = merged.with(name, merge(object(before, name), value, present));
+            } else {
+                merged = merged.with(name, changes.value(i));
+            }
+        }
+        return merged;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A block as it is to be stored. */
+final class Draft {
+    /** The stored block whose start it keeps. */
+    final @Nullable Block source;
+    final JsonObject marker;
+    final List<Run> runs = new ArrayList<>();
+    List<Container> path;
+    int newlineAt = Run.NOT_STORED;
+    /** Whether it must be stored completely, with its {@code \n}. */
+    boolean changed = true;
+
+    Draft(@Nullable Block source, JsonObject marker, List<Container> path) {
+        this.source = source;
+        this.marker = marker;
+        this.path = path;
+    }
+
+    /** Keeps the type and the content of a stored block. */
+    static Draft keep(Block block, List<Container> path) {
+        Draft draft = new Draft(block, block.marker, path);
+        draft.runs.addAll(block.runs);
+        draft.newlineAt = block.newlineAt;
+        draft.changed = !path.equals(block.path);
+        return draft;
+    }
+
+    boolean isCode() {
+        return "codeBlock".equals(Attributes.string(marker, Schema.BLOCK));
+    }
+
+    int start() {
+        return source == null ? Run.NOT_STORED : source.start();
+    }
+}

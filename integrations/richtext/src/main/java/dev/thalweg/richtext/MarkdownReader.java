@@ -1,0 +1,115 @@
+package dev.thalweg.richtext;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.strikethrough.StrikethroughExtension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.Code;
+import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Node;
+import org.commonmark.node.Text;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.NodeRenderer;
+import org.commonmark.renderer.html.HtmlNodeRendererContext;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/** Converts Markdown to HTML for {@link HtmlReader}, which thereby also reads the HTML that Markdown may contain. */
+final class MarkdownReader implements NodeRenderer {
+    /* One tilde is common in prose, as in "~5 to ~7". */
+    static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),
+            StrikethroughExtension.builder().requireTwoTildes(true).build());
+
+    private static final Parser LIMITED = parser(InputLimits.MAX_BLOCKS);
+    private static final Parser UNLIMITED = parser(Integer.MAX_VALUE);
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder().extensions(EXTENSIONS).softbreak(" ")
+            .nodeRendererFactory(MarkdownReader::new).build();
+
+    private static final Pattern TAG = Pattern.compile("\\s*+(?:<!--|</?([a-z][a-z0-9]*+)(?![\\w:-]))");
+    private static final Set<String> INLINE_TAGS = Set.of("a", "b", "br", "code", "del", "em", "i", "img", "ins", "kbd",
+            "mark", "s", "small", "span", "strike", "strong", "sub", "sup", "u");
+    private static final Set<String> BLOCK_TAGS = Set.of("blockquote", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "li",
+            "ol", "p", "picture", "pre", "table", "tbody", "td", "tfoot", "th", "thead", "tr", "ul");
+    private static final Map<String, String> PRESERVE_SPACE = Map.of("style", "white-space: pre-wrap");
+
+    private final HtmlNodeRendererContext context;
+
+    private MarkdownReader(HtmlNodeRendererContext context) {
+        this.context = context;
+    }
+
+    /* The parser reads deeper levels as text. These bounds are above those for which the input is refused. */
+    private static Parser parser(int maxCells) {
+        return Parser.builder()
+                .extensions(List.of(TablesExtension.builder().maxCells(maxCells).build(), EXTENSIONS.getLast()))
+                .maxOpenBlockParsers(2 * Schema.MAX_DEPTH).maxInlineNesting(InputLimits.MAX_ELEMENT_DEPTH + 1).build();
+    }
+
+    static String toHtml(String markdown, InputLimits limits) {
+        StringBuilder html = new StringBuilder();
+        // A link by reference repeats its URL, so the result can be far longer than the input.
+        RENDERER.render((limits == InputLimits.NONE ? UNLIMITED : LIMITED).parse(markdown), new Appendable() {
+            @Override
+            public Appendable append(CharSequence text) {
+                return append(text, 0, text.length());
+            }
+
+            @Override
+            public Appendable append(CharSequence text, int start, int end) {
+                limits.checkExpandedLength(html.append(text, start, end).length());
+                return this;
+            }
+
+            @Override
+            public Appendable append(char character) {
+                return append(String.valueOf(character));
+            }
+        });
+        return html.toString();
+    }
+
+    @Override
+    public Set<Class<? extends Node>> getNodeTypes() {
+        return Set.of(Text.class, Code.class, HtmlInline.class, HtmlBlock.class);
+    }
+
+    @Override
+    public void render(Node node) {
+        switch (node) {
+            case Code code -> element("code", PRESERVE_SPACE, code.getLiteral());
+            case Text text when text.getLiteral().contains("  ") || text.getLiteral().contains("\t") ->
+                element("span", PRESERVE_SPACE, text.getLiteral());
+            case Text text -> context.getWriter().text(text.getLiteral());
+            case HtmlInline html when isHtml(html.getLiteral(), false) -> context.getWriter().raw(html.getLiteral());
+            case HtmlInline html -> context.getWriter().text(html.getLiteral());
+            case HtmlBlock html when isHtml(html.getLiteral(), true) -> {
+                context.getWriter().line();
+                context.getWriter().raw(html.getLiteral());
+                context.getWriter().line();
+            }
+            case HtmlBlock html -> element("p", Map.of(), html.getLiteral());
+            default -> throw new IllegalStateException("unexpected node " + node);
+        }
+    }
+
+    /* Other tags are most likely text, as in "List<String>" or "a <title> element". */
+    private static boolean isHtml(String html, boolean block) {
+        Matcher tag = TAG.matcher(html);
+        if (!tag.lookingAt()) {
+            return false;
+        }
+        String name = tag.group(1);
+        return name == null || INLINE_TAGS.contains(name)
+                || block && (BLOCK_TAGS.contains(name) || HtmlReader.DIVISIONS.contains(name));
+    }
+
+    private void element(String tag, Map<String, String> attributes, String text) {
+        context.getWriter().tag(tag, attributes);
+        context.getWriter().text(text);
+        context.getWriter().tag("/" + tag);
+    }
+}

@@ -1,0 +1,209 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.Container.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.commonmark.ext.gfm.tables.TableBlock;
+import org.commonmark.ext.gfm.tables.TableBody;
+import org.commonmark.ext.gfm.tables.TableCell;
+import org.commonmark.ext.gfm.tables.TableHead;
+import org.commonmark.ext.gfm.tables.TableRow;
+import org.commonmark.node.BlockQuote;
+import org.commonmark.node.BulletList;
+import org.commonmark.node.Document;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.ListBlock;
+import org.commonmark.node.ListItem;
+import org.commonmark.node.Node;
+import org.commonmark.node.OrderedList;
+import org.commonmark.node.Paragraph;
+import org.commonmark.node.ThematicBreak;
+import org.commonmark.renderer.markdown.MarkdownRenderer;
+
+/**
+ * Writes blocks as Markdown. Whether its syntax works depends on the surrounding characters, so each block is read
+ * back. If the result differs, emphasis is written with HTML tags, and if it still differs, the whole block.
+ */
+final class MarkdownWriter {
+    private static final MarkdownRenderer RENDERER = MarkdownRenderer.builder().extensions(MarkdownReader.EXTENSIONS)
+            .build();
+    private static final Pattern PLAIN = Pattern.compile("\\p{L}[\\p{L}\\p{N} .,;:'?-]*+");
+    /* The number of an item has at most nine digits. */
+    private static final int MAX_START = 900_000_000;
+
+    private MarkdownWriter() {}
+
+    static String write(List<Block> blocks) {
+        Document document = new Document();
+        children(blocks, 0, document);
+        return document.getFirstChild() == null ? "" : RENDERER.render(document);
+    }
+
+    private static void children(List<Block> blocks, int depth, Node parent) {
+        for (List<Block> child : Block.children(blocks, depth)) {
+            Block first = child.getFirst();
+            if (first.path.size() == depth) {
+                if (!first.isBlank()) {
+                    parent.appendChild(block(first));
+                }
+            } else if (first.path.get(depth).kind == Kind.TABLE) {
+                parent.appendChild(table(child, depth));
+            } else {
+                Node container = container(first.path.get(depth), parent);
+                parent.appendChild(container);
+                children(child, depth + 1, container);
+                if (container instanceof ListBlock list) {
+                    list.setTight(canBeTight(list));
+                }
+            }
+        }
+    }
+
+    /* Adjacent lists need different markers, or they would be read as one. */
+    private static Node container(Container container, Node parent) {
+        if (container.kind != Kind.LIST) {
+            return container.kind == Kind.QUOTE ? new BlockQuote() : new ListItem();
+        } else if (container.type().equals("bulletList")) {
+            BulletList list = new BulletList();
+            // Three empty items in one line with the same marker would be a rule.
+            boolean taken = parent.getLastChild() == null && parent.getParent() instanceof BulletList outer
+                    ? outer.getMarker().equals("-")
+                    : parent.getLastChild() instanceof BulletList previous && previous.getMarker().equals("-");
+            list.setMarker(taken ? "+" : "-");
+            return list;
+        }
+        OrderedList list = new OrderedList();
+        int start = Attributes.integer(container.attributes(), "start", 1);
+        list.setMarkerStartNumber(start < 0 || start > MAX_START ? 1 : start);
+        list.setMarkerDelimiter(parent.getLastChild() instanceof OrderedList previous
+                && previous.getMarkerDelimiter().equals(".") ? ")" : ".");
+        return list;
+    }
+
+    /* Without a blank line, only some lists can follow a paragraph. */
+    private static boolean canBeTight(ListBlock list) {
+        for (Node item = list.getFirstChild(); item != null; item = item.getNext()) {
+            Node first = item.getFirstChild();
+            if (first != null && !(first instanceof Paragraph && (first.getNext() == null
+                    || first.getNext() instanceof ListBlock inner && inner.getNext() == null && inner.isTight()
+                            && inner.getFirstChild().getFirstChild() != null
+                            && !(inner instanceof OrderedList ordered && ordered.getMarkerStartNumber() != 1)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Node block(Block block) {
+        if (block.type.equals("horizontalRule")) {
+            ThematicBreak rule = new ThematicBreak();
+            rule.setLiteral("***");
+            return rule;
+        } else if (block.isCode()) {
+            FencedCodeBlock code = new FencedCodeBlock();
+            String text = block.plainText().replace('\r', ' ');
+            code.setLiteral(text.isEmpty() ? "" : text + "\n");
+            code.setInfo(HtmlWriter.language(block));
+            return code;
+        }
+        List<Run> runs = MarkdownInline.runs(block);
+        boolean heading = block.type.equals("heading");
+        boolean plain = runs.size() == 1 && runs.getFirst().attributes().size() == 0
+                && PLAIN.matcher(runs.getFirst().text()).matches();
+        for (boolean tags : new boolean[] {false, true}) {
+            Node node = heading ? heading(block) : new Paragraph();
+            new MarkdownInline(tags, heading).append(runs, node);
+            if (plain || readsAs(node, List.of(block), 0)) {
+                return node;
+            }
+        }
+        return html(List.of(block), block.path.size());
+    }
+
+    private static Heading heading(Block block) {
+        Heading heading = new Heading();
+        heading.setLevel(Attributes.integer(block.attributes(), "level", 1));
+        return heading;
+    }
+
+    private static Node table(List<Block> blocks, int depth) {
+        List<List<Block>> rows = Block.children(blocks, depth + 1);
+        boolean simple = blocks.stream().allMatch(block -> block.path.size() == depth + 3
+                && !block.path.getLast().spans() && (block.type.equals("paragraph") || block.type.equals("image")))
+                && rows.stream().allMatch(row -> row.size() == rows.getFirst().size()
+                        && Block.children(row, depth + 2).size() == row.size());
+        for (int attempt = 0; simple && attempt < 2; attempt++) {
+            TableBlock table = new TableBlock();
+            table.appendChild(new TableHead());
+            for (List<Block> row : rows) {
+                boolean header = table.getFirstChild().getFirstChild() == null;
+                if (!header && table.getLastChild() instanceof TableHead) {
+                    table.appendChild(new TableBody());
+                }
+                table.getLastChild().appendChild(row(row, header, new MarkdownInline(attempt > 0, true)));
+            }
+            if (readsAs(table, blocks, 3)) {
+                return table;
+            }
+        }
+        return html(blocks, depth);
+    }
+
+    private static TableRow row(List<Block> blocks, boolean header, MarkdownInline inline) {
+        TableRow row = new TableRow();
+        for (Block block : blocks) {
+            TableCell cell = new TableCell();
+            cell.setHeader(header);
+            cell.setAlignment(switch (Attributes.string(block.path.getLast().attributes(), "align", "")) {
+                case "left" -> TableCell.Alignment.LEFT;
+                case "center" -> TableCell.Alignment.CENTER;
+                case "right" -> TableCell.Alignment.RIGHT;
+                default -> null;
+            });
+            inline.append(MarkdownInline.runs(block), cell);
+            row.appendChild(cell);
+        }
+        return row;
+    }
+
+    private static HtmlBlock html(List<Block> blocks, int depth) {
+        HtmlBlock html = new HtmlBlock();
+        html.setLiteral(HtmlWriter.write(blocks, depth, false));
+        return html;
+    }
+
+    private static boolean readsAs(Node node, List<Block> expected, int depth) {
+        Document document = new Document();
+        document.appendChild(node);
+        String markdown = RENDERER.render(document);
+        node.unlink();
+        List<Block> read = HtmlReader.read(MarkdownReader.toHtml(markdown, InputLimits.NONE), InputLimits.NONE);
+        if (read.size() != expected.size()) {
+            return false;
+        }
+        for (int i = 0; i < read.size(); i++) {
+            Block block = read.get(i);
+            if (block.path.size() != depth || block.isCode() || block.type.equals("horizontalRule")
+                    || block.type.equals("heading") != expected.get(i).type.equals("heading")
+                    || !comparable(block).equals(comparable(expected.get(i)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /* Formatting of line breaks and images is invisible, and need not be kept. */
+    private static List<Run> comparable(Block block) {
+        List<Run> runs = new ArrayList<>();
+        for (Run run : MarkdownInline.runs(block)) {
+            JsonObject attributes = run.isLineBreak() ? JsonObject.EMPTY : run.attributes();
+            runs.add(new Run(run.text(), run.isMarker()
+                    ? Attributes.filter(attributes, name -> name.startsWith("$") || name.equals("link")) : attributes));
+        }
+        return runs;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.thalweg.richtext;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+
+/** The part of CSS with which word processors mark text: style attributes, and rules for single classes. */
+final class Styles {
+    private static final Pattern CLASS = Pattern.compile("(?:span)?\\.([\\w-]+)");
+    private static final Set<String> PROPERTIES = Set.of("font-weight", "font-style", "text-decoration",
+            "text-decoration-line", "text-align", "white-space", "display", "mso-list", "mso-spacerun");
+
+    private final Map<String, Map<String, String>> classes = new HashMap<>();
+
+    Styles(Document document) {
+        for (Element sheet : document.getElementsByTag("style")) {
+            for (String rule : sheet.data().split("}", -1)) {
+                int brace = rule.indexOf('{');
+                Matcher selector = CLASS.matcher(rule.substring(0, Math.max(brace, 0)).strip());
+                if (selector.matches()) {
+                    parse(rule.substring(brace + 1), classes.computeIfAbsent(selector.group(1), name -> new HashMap<>()));
+                }
+            }
+        }
+    }
+
+    /** Returns the properties that are set on an element itself, in lower case. */
+    Map<String, String> of(Element element) {
+        Map<String, String> style = new HashMap<>();
+        element.classNames().forEach(name -> style.putAll(classes.getOrDefault(name, Map.of())));
+        parse(element.attr("style"), style);
+        return style;
+    }
+
+    private static void parse(String declarations, Map<String, String> style) {
+        for (String declaration : declarations.toLowerCase(Locale.ROOT).split(";", -1)) {
+            int colon = declaration.indexOf(':');
+            String name = declaration.substring(0, Math.max(colon, 0)).strip();
+            if (PROPERTIES.contains(name) && declaration.length() < 200) {
+                style.put(name.replace("-line", ""), declaration.substring(colon + 1).replace("!important", "").strip());
+            }
+        }
+    }
+}

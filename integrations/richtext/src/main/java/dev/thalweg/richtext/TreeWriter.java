@@ -1,0 +1,63 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts blocks to the tree that an editor shows. */
+final class TreeWriter {
+    private TreeWriter() {}
+
+    static RichTextNode write(List<Block> blocks) {
+        return node("doc", JsonObject.EMPTY, children(blocks, 0), JsonObject.EMPTY);
+    }
+
+    private static List<RichTextNode> children(List<Block> blocks, int depth) {
+        List<RichTextNode> nodes = new ArrayList<>();
+        for (List<Block> child : Block.children(blocks, depth)) {
+            Block first = child.getFirst();
+            if (first.path.size() == depth) {
+                nodes.add(node(first.type, first.attributes(), inline(first), JsonObject.EMPTY));
+            } else {
+                Container container = first.path.get(depth);
+                nodes.add(node(container.type(), container.attributes(), children(child, depth + 1), JsonObject.EMPTY));
+            }
+        }
+        return nodes;
+    }
+
+    private static List<RichTextNode> inline(Block block) {
+        List<RichTextNode> nodes = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        JsonObject textMarks = JsonObject.EMPTY;
+        for (Run run : block.shownRuns()) {
+            JsonObject marks = block.isCode() ? JsonObject.EMPTY : run.marks();
+            if (marks.has("code")) {
+                marks = JsonObject.of("code", Attributes.TRUE);
+            }
+            boolean leaf = run.isMarker() || run.isLineBreak() && !block.isCode();
+            if (leaf || !marks.equals(textMarks)) {
+                endText(text, textMarks, nodes);
+                textMarks = marks;
+            }
+            if (leaf) {
+                nodes.add(node(run.isMarker() ? run.embed() : "hardBreak", run.embedAttributes(), List.of(), marks));
+            } else {
+                text.append(run.isLineBreak() ? "\n" : run.text());
+            }
+        }
+        endText(text, textMarks, nodes);
+        return nodes;
+    }
+
+    private static void endText(StringBuilder text, JsonObject marks, List<RichTextNode> nodes) {
+        if (!text.isEmpty()) {
+            nodes.add(new RichTextNode("text", JsonObject.EMPTY, List.of(), text.toString(), marks));
+            text.setLength(0);
+        }
+    }
+
+    private static RichTextNode node(String type, JsonObject attributes, List<RichTextNode> content, JsonObject marks) {
+        return new RichTextNode(type, Schema.withDefaults(type, attributes), content, "", marks);
+    }
+}

@@ -1,0 +1,170 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.Words.Unit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Applies the differences between the words of original and revised blocks to the stored blocks. */
+final class WordMerge {
+    private final Format format;
+    private final Paths paths;
+    private final List<Unit> original;
+    private final List<Unit> revised;
+    private final List<Unit> stored;
+    private final int[] originalToStored;
+    private final int[] revisedToOriginal;
+    private final int[] storedToOriginal;
+
+    private final List<Draft> drafts = new ArrayList<>();
+    /* The first stored unit that is neither kept nor deleted yet. */
+    private int next;
+    /* The characters of a mention that were kept so far, with their new attributes. */
+    private final List<Run> mention = new ArrayList<>();
+    private boolean afterInsertedSpace;
+
+    WordMerge(Format format, Paths paths, List<Block> original, List<Block> revised, List<Block> stored) {
+        this.format = format;
+        this.paths = paths;
+        Words originalWords = new Words(original, format);
+        // Only stored mentions stand for the text of their labels.
+        Words revisedWords = new Words(revised, Format.HTML);
+        Words storedWords = new Words(stored, format);
+        this.original = originalWords.units;
+        this.revised = revisedWords.units;
+        this.stored = storedWords.units;
+        originalToStored = originalWords.match(storedWords);
+        revisedToOriginal = Diff.invert(originalWords.match(revisedWords), this.revised.size());
+        storedToOriginal = Diff.invert(originalToStored, this.stored.size());
+    }
+
+    List<Draft> drafts() {
+        int previous = Diff.NONE;
+        for (int from = 0, to = 1; from < revised.size(); from = to++) {
+            int index = revisedToOriginal[from];
+            if (index != Diff.NONE) {
+                previous = index;
+                if (originalToStored[index] != Diff.NONE) {
+                    skipTo(originalToStored[index]);
+                    keep(original.get(index), revised.get(from));
+                }
+                continue;
+            }
+            while (to < revised.size() && revisedToOriginal[to] == Diff.NONE) {
+                to++;
+            }
+            boolean replaces = previous + 1 < (to < revised.size() ? revisedToOriginal[to] : original.size())
+                    && originalToStored[previous + 1] != Diff.NONE;
+            if (replaces) {
+                skipTo(originalToStored[previous + 1]);
+            }
+            insert(revised.subList(from, to), surrounding(replaces));
+        }
+        skipTo(stored.size());
+        endMention();
+        drafts.getLast().newlineAt = stored.getLast().block().newlineAt;
+        return drafts;
+    }
+
+    /* Deletes the stored units that the revision has deleted, and keeps those that it has not seen. */
+    private void skipTo(int end) {
+        for (; next < end; next++) {
+            Unit unit = stored.get(next);
+            boolean wouldAppear = unit.block().isCode() && Schema.EMBEDS.contains(unit.run().embed())
+                    && !unit.isStart() && !drafts.getLast().isCode();
+            if (storedToOriginal[next] != Diff.NONE || wouldAppear) {
+                endMention();
+            } else if (unit.isStart()) {
+                start(new Draft(unit.block(), unit.block().marker, unit.block().path));
+            } else {
+                if (afterInsertedSpace && unit.key().equals(" ")) {
+                    drafts.getLast().runs.removeLast();
+                }
+                add(unit, unit.run().attributes());
+            }
+        }
+    }
+
+    private void keep(Unit before, Unit after) {
+        Unit unit = stored.get(next);
+        JsonObject attributes = Attributes.merge(before.run().attributes(), after.run().attributes(),
+                unit.run().attributes());
+        if (unit.isStart()) {
+            start(new Draft(unit.block(), attributes, paths.of(before.block(), after.block(), unit.block())));
+        } else {
+            // A code block hides marks and embeds, which must neither appear nor disappear with its type.
+            add(unit, unit.block().isCode() == drafts.getLast().isCode() ? attributes : after.run().attributes());
+        }
+        next++;
+    }
+
+    private void start(Draft draft) {
+        endMention();
+        if (next > 0 && draft.source != null) {
+            drafts.getLast().newlineAt = stored.get(next - 1).block().newlineAt;
+        }
+        drafts.add(draft);
+        afterInsertedSpace = false;
+    }
+
+    private void add(Unit unit, JsonObject attributes) {
+        Run run = unit.run();
+        afterInsertedSpace = false;
+        if (format == Format.MARKDOWN && run.embed().equals("mention") && !unit.key().isEmpty()) {
+            if (!mention.isEmpty() && mention.getFirst().at() != run.at()) {
+                endMention();
+            }
+            mention.add(new Run(unit.key(), attributes, run.at()));
+        } else {
+            endMention();
+            drafts.getLast().runs.add(new Run(run.text(), attributes, run.at()));
+        }
+    }
+
+    /* A mention stays if its whole label has. Otherwise, the rest of the label becomes text. */
+    private void endMention() {
+        if (mention.isEmpty()) {
+            return;
+        }
+        Run whole = new Run(Schema.MARKER, mention.getFirst().attributes(), mention.getFirst().at());
+        if (whole.embed().equals("mention") && whole.label().codePoints().count() == mention.size()) {
+            drafts.getLast().runs.add(whole);
+        } else {
+            mention.forEach(run -> drafts.getLast().runs
+                    .add(new Run(run.text(), Attributes.filter(run.attributes(), name -> !name.startsWith("$")))));
+        }
+        mention.clear();
+    }
+
+    /* Returns the attributes of the text that is replaced, or those that the text on both sides has. */
+    private JsonObject surrounding(boolean replaces) {
+        if (next == stored.size() || stored.get(next).isStart() || stored.get(next).block().isCode()) {
+            return JsonObject.EMPTY;
+        }
+        JsonObject after = stored.get(next).run().attributes();
+        JsonObject before = stored.get(next - 1).run().attributes();
+        return Attributes.filter(after,
+                name -> !name.startsWith("$") && (replaces || Objects.equals(before.get(name), after.get(name))));
+    }
+
+    private void insert(List<Unit> units, JsonObject surrounding) {
+        endMention();
+        JsonObject inherited = Attributes.filter(surrounding, name -> !format.expresses(name));
+        JsonObject link = Attributes.object(surrounding, "link");
+        for (Unit unit : units) {
+            if (unit.isStart()) {
+                start(new Draft(null, unit.block().marker, paths.of(unit.block())));
+                continue;
+            }
+            JsonObject attributes = unit.run().attributes();
+            if (attributes.get("link") instanceof JsonObject own && Objects.equals(own.get("href"), link.get("href"))) {
+                attributes = attributes.with("link",
+                        Attributes.merge(JsonObject.EMPTY, own, Attributes.without(link, "title")));
+            }
+            drafts.getLast().runs.add(new Run(unit.run().text(), Attributes.merge(JsonObject.EMPTY, attributes,
+                    drafts.getLast().isCode() ? JsonObject.EMPTY : inherited)));
+            afterInsertedSpace = unit.key().equals(" ");
+        }
+    }
+}

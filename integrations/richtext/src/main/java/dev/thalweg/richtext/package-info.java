@@ -1,0 +1,5 @@
+/** Rich text as a tree of blocks, as plain text, as HTML and as Markdown. Start with {@link RichTexts}. */
+@NullMarked
+package dev.thalweg.richtext;
+
+import org.jspecify.annotations.NullMarked;

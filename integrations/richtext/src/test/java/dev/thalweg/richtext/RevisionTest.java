@@ -1,0 +1,185 @@
+package dev.thalweg.richtext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.TextEdit.Delete;
+import dev.thalweg.text.TextEdit.Insert;
+import dev.thalweg.text.TextEdit.Retain;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Setting a text writes only differences. */
+@ParameterizedClass
+@EnumSource(Replicas.Kind.class)
+class RevisionTest {
+    private static final String TABLE = "|tree|age|\n|---|---|\n|oak|90|\n|elm|40|\n";
+    private static final String MENTION = "<span data-type=\"mention\" data-id=\"u7\" data-label=\"Ada\">@Ada</span>";
+
+    private final Replicas replicas;
+    private final CollaborativeText text;
+
+    RevisionTest(Replicas.Kind kind) {
+        replicas = Replicas.of(kind);
+        text = replicas.backend();
+    }
+
+    private static JsonObject attributes(String json) {
+        return (JsonObject) RandomDocuments.json(json);
+    }
+
+    private void start(String markdown) {
+        RichTexts.setMarkdown(text, markdown);
+        replicas.exchange();
+    }
+
+    private void append(String characters, String json) {
+        text.apply(List.of(new Retain(text.length()), new Insert(characters, attributes(json))));
+    }
+
+    private void replace(String part, String replacement) {
+        assertThat(RichTexts.toMarkdown(text)).contains(part);
+        RichTexts.setMarkdown(text, RichTexts.toMarkdown(text).replace(part, replacement));
+    }
+
+    private String merged() {
+        replicas.exchange();
+        return RichTexts.toMarkdown(replicas.user());
+    }
+
+    @Test
+    void oneWordIsOneSmallChange() {
+        start("# Plan\n\nWe leave at six.\n\n- tent");
+        List<CollaborativeText.Changed> changes = new ArrayList<>();
+        text.subscribe(changes::add);
+        replace("six", "ten");
+        RichTexts.setHtml(text, RichTexts.toHtml(text).replace("h1", "h2").replace("tent", "<b>tent</b>"));
+        assertThat(changes).extracting(CollaborativeText.Changed::edits).containsExactly(
+                List.of(new Retain(19), new Insert("ten"), new Delete(3)),
+                List.of(new Retain(1, attributes("{'$.level':2}")), new Retain(24),
+                        new Retain(4, attributes("{'bold':true}"))));
+    }
+
+    @Test
+    void typingInAnotherAndInTheSameParagraph() {
+        start("We leave at six.\n\nBring the tent.");
+        replicas.type("We", " all");
+        replicas.type("the ", "green ");
+        replace("six", "ten, by bus");
+        assertThat(merged()).isEqualTo("We all leave at ten, by bus.\n\nBring the green tent.\n");
+    }
+
+    @Test
+    void typingWhileBlocksAreSplitJoinedIndentedAndRetyped() {
+        start("We leave at six. Bring the tent.\n\nCall\n\nthe ferry\n\n- stove\n- gas\n\nRoute");
+        replicas.type("the te", "X");
+        replicas.type("fer", "X");
+        replicas.type("gas", "X");
+        replicas.type("Route", "X");
+        RichTexts.setMarkdown(text, "We leave at six.\n\nBring the tent.\n\nCall the ferry\n\n- stove\n  - gas\n\n> ## Route");
+        assertThat(merged()).isEqualTo(
+                "We leave at six.\n\nBring the teXnt.\n\nCall the ferXry\n\n- stove\n  - gasX\n\n> ## RouteX\n");
+    }
+
+    @Test
+    void typingAtTheEndOfABlockStaysBeforeANewOne() {
+        start("one\n\ntwo");
+        replicas.type("one", "X");
+        replace("one\n", "one\n\nnew\n");
+        assertThat(merged()).isEqualTo("oneX\n\nnew\n\ntwo\n");
+    }
+
+    @Test
+    void aNewColumnAndANewRowFitTogether() {
+        start(TABLE);
+        RichTexts.setMarkdown(replicas.user(), TABLE + "|fir|7|\n");
+        replicas.type("oak", "s");
+        RichTexts.setMarkdown(text, "|tree|site|age|\n|---|---|---|\n|oak|hill|90|\n|elm|pond|40|\n");
+        assertThat(merged()).isEqualTo("|tree|site|age|\n|---|---|---|\n|oaks|hill|90|\n|elm|pond|40|\n|fir||7|\n");
+        replace("|fir||", "|fir|bog|");
+        assertThat(merged()).endsWith("|elm|pond|40|\n|fir|bog|7|\n");
+    }
+
+    @Test
+    void aLateRevisionKeepsWhatWasTypedSince() {
+        start("We leave at six. Bring tea.\n\nold\n\ndraft\n\n- tent");
+        String original = RichTexts.toMarkdown(text);
+        RichTexts.setMarkdown(replicas.user(), "We all leave at six.\n\nBring tea.\n\nold\n\ndraft two\n\n- tent\n- map");
+        replicas.exchange();
+        RichTexts.setMarkdown(text, original, "We leave at ten. Bring coffee.\n\n1. tent");
+        assertThat(merged()).isEqualTo("We all leave at ten.\n\nBring coffee.\n\ndraft two\n\n1. tent\n2. map\n");
+    }
+
+    @Test
+    void aLateRevisionRestoresOnlyTheDeletedBlocksThatItChanges() {
+        start("one\n\nsecond part\n\nthird part");
+        String original = RichTexts.toHtml(text);
+        RichTexts.setMarkdown(text, "one");
+        RichTexts.setHtml(text, original, original.replace("third", "last"));
+        assertThat(merged()).isEqualTo("one\n\nlast part\n");
+    }
+
+    @Test
+    void markdownSparesMentionsUnderlinesAndEmptyParagraphs() {
+        String html = "<p>Ask " + MENTION + " for <u>a red pen</u></p>\n<p></p>\n"
+                + "<div><img src=\"/a.png\" width=\"80\"></div>\n<table><tr><td><p>cell</p></td></tr></table>\n";
+        RichTexts.setHtml(text, html);
+        assertThat(RichTexts.toMarkdown(text)).startsWith("Ask @Ada for a red pen\n\n![](/a.png)\n");
+        replace("Ask @Ada for a red", "Thank @Ada for a blue");
+        replace("/a.png", "/b.png");
+        replace("cell", "box");
+        assertThat(RichTexts.toHtml(text)).isEqualTo(
+                html.replace("Ask", "Thank").replace("red", "blue").replace("/a.", "/b.").replace("cell", "box"));
+        replace("@Ada", "@Ben");
+        assertThat(RichTexts.toHtml(text)).startsWith("<p>Thank @Ben for ");
+    }
+
+    @Test
+    void aMovedParagraphKeepsItsMention() {
+        RichTexts.setHtml(text, "<p>Ask " + MENTION + "</p><p>one</p><p>two</p>");
+        RichTexts.setMarkdown(text, "one\n\ntwo\n\nAsk @Ada");
+        assertThat(RichTexts.toHtml(text)).isEqualTo("<p>one</p>\n<p>two</p>\n<p>Ask " + MENTION + "</p>\n");
+    }
+
+    @Test
+    void bothFormatsSpareUnknownContent() {
+        append("\uFFFC", "{'$block':'callout','$.tone':'warm','$in':[{'type':'details'}]}");
+        append("old ", "{'tint':'red'}");
+        append("\uFFFC", "{'$embed':'formula'}");
+        append("map", "{'link':{'href':'/a','target':'_top'}}");
+        append("\n", "{}");
+        append("\uFFFC", "{'$block':'video','$in':[{'type':'details'}]}");
+        append("\n", "{}");
+        RichTexts.setMarkdown(text, "> new [map](/a)");
+        RichTexts.setHtml(text, RichTexts.toHtml(text).replace("\"/a", "\"/b") + "<p>end</p>");
+        List<TextEdit> expected = List.of(
+                new Insert("\uFFFC",
+                        attributes("{'$block':'callout','$.tone':'warm','$in':[{'type':'details'},{'type':'blockquote'}]}")),
+                new Insert("new ", attributes("{'tint':'red'}")), new Insert("\uFFFC", attributes("{'$embed':'formula'}")),
+                new Insert("map", attributes("{'link':{'href':'/b','target':'_top'}}")), new Insert("\n"),
+                new Insert("\uFFFC", attributes("{'$block':'paragraph','$in':[{'type':'details'}]}")), new Insert("end\n"),
+                new Insert("\uFFFC", attributes("{'$block':'video','$in':[{'type':'details'}]}")), new Insert("\n"));
+        assertThat(text.contents()).isEqualTo(expected);
+    }
+
+    @Test
+    void plainTextGetsMarkersOnlyWhereItNeedsThem() {
+        append("one \r\ntwo\nsix", "{}");
+        RichTexts.setMarkdown(text, "one\n\n# two\n\nten");
+        assertThat(Replicas.characters(text)).isEqualTo("one \r\n\uFFFCtwo\nten\n");
+    }
+
+    @Test
+    void surrogatePairsAndScriptsWithoutSpacesAreComparedByCharacter() {
+        start("🌳森の木");
+        List<TextEdit> edits = Replicas.record(text);
+        RichTexts.setMarkdown(text, "🌲森の鳥");
+        assertThat(edits).containsExactly(new Retain(1), new Insert("🌲"), new Delete(2), new Retain(2), new Insert("鳥"),
+                new Delete(1));
+    }
+}
