@@ -85,12 +85,17 @@ final class SessionPresence {
         }
     }
 
+    /* Without a fraction: numbers of more than 15 digits take much longer to write and read, for every receiver. */
+    private double timestamp() {
+        return Math.floor(now());
+    }
+
     void set(String namespace, String key, JsonValue value) {
-        send(namespace, key, store.set(namespace, key, value, now()));
+        send(namespace, key, store.set(namespace, key, value, timestamp()));
     }
 
     void remove(String namespace, String key) {
-        EphemeralEntry removed = store.remove(namespace, key, now());
+        EphemeralEntry removed = store.remove(namespace, key, timestamp());
         if (removed != null) {
             send(namespace, key, removed);
         }
@@ -141,7 +146,7 @@ final class SessionPresence {
      */
     void repeat() {
         repeatedAt = timers.now();
-        store.correct(now());
+        store.correct(timestamp());
         for (Map.Entry<String, Map<String, EphemeralEntry>> namespace : store.state().entries().entrySet()) {
             for (Map.Entry<String, EphemeralEntry> entry : namespace.getValue().entrySet()) {
                 JsonValue value = entry.getValue().value();
