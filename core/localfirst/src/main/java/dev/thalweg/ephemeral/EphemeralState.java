@@ -14,9 +14,16 @@ public record EphemeralState(Map<String, Map<String, EphemeralEntry>> entries, M
     /** Copies the maps. */
     public EphemeralState {
         Map<String, Map<String, EphemeralEntry>> copy = new TreeMap<>();
-        entries.forEach((namespace, keys) -> copy.put(namespace, new TreeMap<>(keys)));
+        entries.forEach((namespace, keys) -> copy.put(namespace, copy(keys)));
         entries = copy;
-        left = new TreeMap<>(left);
+        left = copy(left);
+    }
+
+    /* TeaVM's copy constructor sorts the entries in new arrays, which is slow for the few that an update has. */
+    private static <V> Map<String, V> copy(Map<String, V> map) {
+        Map<String, V> copy = new TreeMap<>();
+        map.forEach(copy::put);
+        return copy;
     }
 
     /** Returns whether there are no entries and no tombstones. */

@@ -380,16 +380,15 @@ public final class EphemeralStore {
         if (!choose(state, entries, lengths, marks)) {
             return null;
         }
-        Map<String, Map<String, EphemeralEntry>> before = new TreeMap<>();
+        // The visible entries before the merge, of all keys that it can change.
+        Map<String, Map<String, @Nullable EphemeralEntry>> touched = new TreeMap<>();
         (marks.isEmpty() ? Map.<String, Map<String, EphemeralEntry>>of() : slots)
                 .forEach((namespace, keys) -> keys.forEach((key, entry) -> {
                     if (marks.containsKey(entry.peer()) && seen(entry) != null) {
-                        before.computeIfAbsent(namespace, name -> new TreeMap<>()).put(key, entry);
+                        touched.computeIfAbsent(namespace, name -> new TreeMap<>()).put(key, entry);
                     }
                 }));
         List<EphemeralChange> changes = new ArrayList<>();
-        Map<String, Map<String, @Nullable EphemeralEntry>> touched = new TreeMap<>();
-        before.forEach((namespace, keys) -> touched.computeIfAbsent(namespace, name -> new TreeMap<>()).putAll(keys));
         entries.forEach((namespace, keys) -> keys.forEach((key, entry) -> {
             touched.computeIfAbsent(namespace, name -> new TreeMap<>()).put(key, get(namespace, key));
             clock = Math.max(clock, entry.clock());
