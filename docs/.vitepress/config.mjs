@@ -56,7 +56,7 @@ const sidebar = [
     page("Accounts", "accounts"),
     page("Security model", "security"),
     page("Webhooks", "webhooks"),
-    page("Documents inside the service", "in-process"),
+    page("Embed the service", "in-process"),
     page("Java module path", "module-path"),
     page("Compatibility with Fluid", "fluid"),
     page("Levee's clients", "levee"),

@@ -396,6 +396,8 @@ public final class ThalwegServer implements AutoCloseable {
                 Thread.sleep(moving.dividedBy(ordered.size()));
             }
             CompletableFuture.allOf(closing.toArray(CompletableFuture[]::new)).get(STOP_SECONDS, TimeUnit.SECONDS);
+            // The clients of local-first documents that another node owns.
+            listener.redirect(STOPPING);
             listener.finish(REQUEST_MILLIS);
         } catch (ExecutionException | TimeoutException e) {
             throw new ServerException("the clients were not disconnected in an orderly way", e);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -63,17 +64,23 @@ class WebhookRecoveryTest {
         assertThat(program.find()).isTrue();
         Path source = Files.writeString(folder.resolve("Receiver.java"),
                 program.group(1).replace("8080", String.valueOf(port)));
-        ChildProcess receiver = ProcessCommand.java(List.of(source.toString(), secret)).start();
+        ChildProcess receiver = ProcessCommand
+                .java(List.of("-cp", System.getProperty("java.class.path"), source.toString(), secret)).start();
         receiver.awaitPort(port);
         return receiver;
     }
 
     /* Waits for a number of events about edits, and returns the sequence number of the last one. */
     private static int edits(ChildProcess receiver, int count) throws Exception {
-        Pattern edited = Pattern.compile("\"document.edited\".*\"sequenceNumber\":(\\d+)");
+        Pattern edited = Pattern.compile("document.edited .*\"plan\",\"sequenceNumber\":(\\d+)");
         await().atMost(60, TimeUnit.SECONDS).until(() -> edited.matcher(receiver.log()).results().count() == count);
         return edited.matcher(receiver.log()).results().mapToInt(event -> Integer.parseInt(event.group(1)))
                 .skip(count - 1L).sum();
+    }
+
+    private static void awaitText(ChildProcess receiver, int events) {
+        await().atMost(60, TimeUnit.SECONDS)
+                .until(() -> receiver.log().contains("\"notes\",\"localFirst\":true,\"sequenceNumber\":" + events));
     }
 
     @Test
@@ -81,7 +88,8 @@ class WebhookRecoveryTest {
         int port = ChildProcess.freePort();
         ServiceProcess service = start();
         post(service, "", "{'id':'acme','keys':['" + TENANT_KEY + "','" + TENANT_KEY + "']}");
-        String secret = post(service, "/acme/webhooks", "{'url':'http://127.0.0.1:" + port + "/'}").string("secret");
+        String secret = post(service, "/acme/webhooks", "{'url':'http://127.0.0.1:" + port + "/','localFirst':true}")
+                .string("secret");
         try (ChildProcess receiver = receiver(port, secret)) {
             int first;
             try (service;
@@ -89,16 +97,22 @@ class WebhookRecoveryTest {
                             new InsecureTokenProvider(TENANT_KEY, "Ada"))) {
                 SharedDocument<SharedCounter> document = client.open("plan", TYPE).get(60, TimeUnit.SECONDS);
                 document.edit(counter -> counter.increment(1));
-                assertThat(receiver.awaitLine("{\"type\":\"document.created\"")).contains("\"document\":\"plan\"");
+                assertThat(receiver.awaitLine("document.created")).contains("\"document\":\"plan\"");
                 first = edits(receiver, 1);
                 for (int i = 0; i < 20; i++) {
                     document.edit(counter -> counter.increment(1));
                     document.synced().get(60, TimeUnit.SECONDS);
                 }
+                SharedDocument<RichText> notes = client.openText("notes").get(60, TimeUnit.SECONDS);
+                notes.edit(text -> text.insert(0, "low"));
+                awaitText(receiver, 3);
+                notes.edit(text -> text.insert(3, " tide"));
+                notes.synced().get(60, TimeUnit.SECONDS);
                 service.process().kill();
             }
             try (ServiceProcess restarted = start()) {
                 assertThat(edits(receiver, 2)).isGreaterThanOrEqualTo(first + 20);
+                awaitText(receiver, 8);
                 assertThat(restarted.process().isAlive()).isTrue();
             }
         }

@@ -53,7 +53,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EmbeddedService implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
-    private static final Duration LISTENER_TIME = Duration.ofSeconds(10);
 
     private final String tenant;
     private final ThalwegServer server;
@@ -70,7 +69,7 @@ public final class EmbeddedService implements AutoCloseable {
         this.summaries = summaries;
         this.observers = observers;
         this.shutdown = shutdown;
-        shutdown.add(Part.PENDING_EDITS, () -> observers.catchUp(LISTENER_TIME));
+        shutdown.add(Part.PENDING_EDITS, observers::catchUp);
         shutdown.add(Part.OWN_CLIENTS, clients);
     }
 
@@ -235,8 +234,15 @@ public final class EmbeddedService implements AutoCloseable {
         private String key = "";
         private @Nullable String previousKey;
         private @Nullable Duration retention;
+        private Duration listenerTime = Duration.ofSeconds(10);
 
         private Builder() {}
+
+        /** Sets how long a service that stops waits for its listeners. */
+        Builder listenerTime(Duration time) {
+            listenerTime = time;
+            return this;
+        }
 
         /**
          * Stores the documents in a folder, which is created if it is missing. One process at a time can use it. It has
@@ -422,14 +428,14 @@ public final class EmbeddedService implements AutoCloseable {
             List<String> keys = previousKey == null ? List.of(key) : List.of(key, previousKey);
             ServerSettings settings = changes.apply(base.withBriefHealth()
                     .withOptions(base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
-            Observers observers = new Observers();
+            Observers observers = new Observers(listenerTime);
             Consumer<Throwable> crashed = observers::crashed;
             // The summaries log errors, which the default monitor would repeat.
             settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
                     .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers
                             : ServerMonitor.of(List.of(observers, settings.monitor())));
             Shutdown shutdown = new Shutdown();
-            shutdown.add(Part.LISTENERS, () -> observers.stop(LISTENER_TIME));
+            shutdown.add(Part.LISTENERS, observers::stop);
             EmbeddedService started = null;
             try {
                 for (Consumer<? super DocumentEdited> listener : listeners) {

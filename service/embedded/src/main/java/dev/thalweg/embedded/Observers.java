@@ -17,11 +17,17 @@ final class Observers implements ServerMonitor {
     private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
 
     private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
+    private final Duration time;
     private volatile ServerMonitor metrics = ServerMonitor.of(List.of());
     private volatile Consumer<Deleted> deletions = data -> {};
     private volatile @Nullable Throwable fatal;
     /* Guarded by this. */
     private boolean stopped;
+
+    /** @param time how long listeners may take to catch up */
+    Observers(Duration time) {
+        this.time = time;
+    }
 
     synchronized Subscription add(Consumer<? super DocumentEdited> listener) {
         if (stopped) {
@@ -41,7 +47,7 @@ final class Observers implements ServerMonitor {
     }
 
     /** Waits until the listeners have handled all edits, or the time is over. */
-    void catchUp(Duration time) throws InterruptedException {
+    void catchUp() throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (EditQueue queue : listeners) {
             queue.catchUp(end);
@@ -49,12 +55,12 @@ final class Observers implements ServerMonitor {
     }
 
     /** Lets the listeners catch up, and ends their threads. */
-    void stop(Duration time) throws InterruptedException {
+    void stop() throws InterruptedException {
         synchronized (this) {
             stopped = true;
         }
         try {
-            catchUp(time);
+            catchUp();
         } finally {
             for (EditQueue queue : listeners) {
                 List<String> missed = queue.stop();

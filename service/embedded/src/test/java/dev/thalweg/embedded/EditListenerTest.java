@@ -9,6 +9,7 @@ import static dev.thalweg.embedded.Services.text;
 import static dev.thalweg.embedded.Services.token;
 import static dev.thalweg.embedded.Services.type;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -28,8 +29,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -141,6 +142,21 @@ class EditListenerTest {
             type(notes, "tide");
         }
         assertThat(read).containsExactly("ropes true", "tide");
+    }
+
+    @Test
+    void aListenerThatHangsDoesNotPreventClosing() throws Exception {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (EmbeddedService service = builder().inMemory().listenerTime(Duration.ofMillis(1)).onEdit(edits -> {
+            events.add(edits);
+            released.join();
+        }).start()) {
+            set(get(service.client("backend").open("plan")), "ropes");
+            next(events);
+            get(CompletableFuture.runAsync(() -> assertThatCode(service::close).doesNotThrowAnyException()));
+        } finally {
+            released.complete(null);
+        }
     }
 
     @Test

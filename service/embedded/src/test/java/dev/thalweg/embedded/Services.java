@@ -11,6 +11,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ final class Services {
     private Services() {}
 
     static EmbeddedService.Builder builder() {
-        return EmbeddedService.builder().tenant("acme", KEY).port(0);
+        return EmbeddedService.builder().tenant("acme", KEY).port(0).listenerTime(Duration.ofMinutes(2));
     }
 
     static String token(String user, String document) {

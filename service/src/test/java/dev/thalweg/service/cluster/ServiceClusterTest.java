@@ -6,14 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.postgres.PostgresDatabase;
@@ -27,6 +31,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -46,6 +51,7 @@ class ServiceClusterTest {
 
     private static final class Node {
         final EventLoops loops = new EventLoops(1);
+        final List<String> edits = new CopyOnWriteArrayList<>();
         final ServiceCluster cluster;
         final ThalwegServer server;
 
@@ -55,7 +61,13 @@ class ServiceClusterTest {
             cluster = ServiceCluster.start(ClusterSettings.of(host + ":" + ChildProcess.freePort(), List.of()), PATIENT,
                     loops.next());
             server = ThalwegServer.start(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
-                    .withEventLoops(loops).withDocuments(cluster::host).withLocalFirst(cluster::localFirst),
+                    .withEventLoops(loops).withDocuments(cluster::host).withLocalFirst(cluster::localFirst)
+                    .withMonitor(new ServerMonitor() {
+                        @Override
+                        public void edited(DocumentEdited edited) {
+                            edits.add(edited.documentId() + " " + edited.localFirst() + " " + edited.users());
+                        }
+                    }),
                     new PostgresStore(database), outcomes -> new MemoryJournal());
             cluster.join(database.pool()).toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
         }
@@ -84,6 +96,7 @@ class ServiceClusterTest {
                     hers.edit(map -> map.set("done", JsonValue.of(true)));
                     await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> his.<Boolean>read(map -> map.has("done")));
                 }
+                assertOnlyTheOwnerReportsEdits(nodes);
                 Config pekko = nodes.get(0).cluster.config().getConfig("pekko");
                 assertThat(pekko.getDuration("cluster.split-brain-resolver.stable-after"))
                         .isEqualTo(PATIENT.stableTime());
@@ -97,6 +110,24 @@ class ServiceClusterTest {
                 }
             }
         }
+    }
+
+    /* One of the nodes owns each document, so one of the two users edits it through the other node. */
+    private static void assertOnlyTheOwnerReportsEdits(List<Node> nodes) throws Exception {
+        for (int i = 0; i < nodes.size(); i++) {
+            try (ThalwegClient client = ThalwegClient
+                    .at(nodes.get(i).server.access(DocumentAccess.writer("tinylicious", "user" + i)))) {
+                SharedDocument<SharedMap> map = client.open("door").get(SECONDS, TimeUnit.SECONDS);
+                map.edit(items -> items.set("open", JsonValue.of(true)));
+                map.synced().get(SECONDS, TimeUnit.SECONDS);
+                SharedDocument<RichText> sign = client.openText("door").get(SECONDS, TimeUnit.SECONDS);
+                sign.edit(text -> text.insert(0, "x"));
+                sign.synced().get(SECONDS, TimeUnit.SECONDS);
+            }
+        }
+        assertThat(nodes.stream().flatMap(node -> node.edits.stream()).filter(edit -> edit.startsWith("door")))
+                .containsExactlyInAnyOrder("door false [user0]", "door false [user1]", "door true [user0]",
+                        "door true [user1]");
     }
 
     /* Pekko's port on the loopback interface refuses a client that only knows the certificate. */

@@ -16,6 +16,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -25,12 +26,14 @@ class EmbeddedPostgresTest {
         return EmbeddedService.builder().tenant("acme", "0123456789abcdef0123456789abcdef").port(0);
     }
 
-    private static String edit(EmbeddedService service) throws Exception {
+    /** @param opened is called between opening and editing */
+    private static String edit(EmbeddedService service, Callable<?> opened) throws Exception {
         ThalwegClient client = service.client("backend");
         SharedDocument<SharedCounter> visits = client
                 .open("plan", DocumentType.of(parts -> parts.object("visits", SharedCounter.TYPE)))
                 .get(60, TimeUnit.SECONDS);
         SharedDocument<RichText> notes = client.openText("plan").get(60, TimeUnit.SECONDS);
+        opened.call();
         visits.edit(counter -> counter.increment(1));
         notes.edit(text -> text.insert(0, "x"));
         visits.synced().get(60, TimeUnit.SECONDS);
@@ -53,11 +56,11 @@ class EmbeddedPostgresTest {
         try (HikariDataSource pool = new HikariDataSource(config)) {
             String before = TestDatabase.query(pool, session);
             try (EmbeddedService service = builder().postgres(pool).retention(Duration.ofDays(1)).start()) {
-                assertThat(edit(service)).isEqualTo("1 x");
+                assertThat(edit(service, () -> true)).isEqualTo("1 x");
             }
             try (EmbeddedService service = builder().postgres(database.url(), database.user(), database.password())
                     .start()) {
-                assertThat(edit(service)).isEqualTo("2 xx");
+                assertThat(edit(service, () -> true)).isEqualTo("2 xx");
             }
             assertThat(TestDatabase.query(pool, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'")).isEqualTo("0");
             List<Connection> all = new ArrayList<>();
@@ -73,9 +76,10 @@ class EmbeddedPostgresTest {
             }
 
             try (EmbeddedService service = builder().postgres(pool).start()) {
-                TestDatabase.query(pool, "SELECT count(pg_terminate_backend(pid, 60000)) FROM pg_stat_activity"
-                        + " WHERE datname = current_database() AND pid <> pg_backend_pid()");
-                assertThat(edit(service)).as("after the connections were lost").isEqualTo("3 xxx");
+                String terminate = "SELECT count(pg_terminate_backend(pid, 60000)) FROM pg_stat_activity"
+                        + " WHERE datname = current_database() AND pid <> pg_backend_pid()";
+                assertThat(edit(service, () -> TestDatabase.query(pool, terminate)))
+                        .as("after the connections were lost").isEqualTo("3 xxx");
             }
         }
     }
