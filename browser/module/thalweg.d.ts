@@ -530,8 +530,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * Undoes the latest edit of this client; a call of {@link edit} counts as one. What others have written since stays.
      *
      * Only for documents from {@link ThalwegClient.open} and {@link ThalwegClient.create}, which record the edits of maps,
-     * directories, cells, counters, OR-maps and strings among the initial objects. An {@link UndoRedoStackManager} records
-     * others.
+     * directories, cells, counters, OR-maps, strings, trees and matrices among the initial objects. An
+     * {@link UndoRedoStackManager} records others.
      *
      * @returns whether anything was undone
      */
