@@ -52,6 +52,7 @@ const sidebar = [
     page("Peer to peer", "peers"),
   ], false),
   section("Backends", [
+    page("Spring Boot", "spring-boot"),
     page("Tokens", "tokens"),
     page("Accounts", "accounts"),
     page("Security model", "security"),

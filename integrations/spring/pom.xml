@@ -36,6 +36,10 @@
       <artifactId>thalweg-embedded</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-jackson</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
       <version>${spring-boot-3.version}</version>

@@ -48,7 +48,7 @@ class ModuleDependenciesTest {
             Map.entry("server-stub", and("server", "jvm")),
             Map.entry("service/embedded", and("server", "jvm", "jvm/journals")),
             Map.entry("service", and("server", "jvm", "jvm/journals", "service/embedded")),
-            Map.entry("integrations/spring", and("jvm", "server", "service/embedded")),
+            Map.entry("integrations/spring", and("jvm", "server", "service/embedded", "integrations/jackson")),
             Map.entry("samples", and("jvm")),
             Map.entry("samples/game", and("jvm", "server")),
             Map.entry("samples/notes", and("browser")),

@@ -60,7 +60,7 @@ final class RemoteService implements Service {
         String body = JsonObject.builder().put("user", userId).putIfPresent("document", documentId).build().toJson();
         String path = "/api/accounts/tenants/" + UriUtils.encode(tenant, StandardCharsets.UTF_8) + "/revocations";
         HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(url + path)).timeout(REVOCATION_TIMEOUT)
-                .header("Authorization", "Bearer " + issuer.sign("", user, List.of("tenant:revoke")))
+                .header("Authorization", "Bearer " + issuer.sign("", user, List.of(Scopes.READ, "tenant:revoke")))
                 .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));
         int status = response.statusCode();
         if (status / 100 != 2) {

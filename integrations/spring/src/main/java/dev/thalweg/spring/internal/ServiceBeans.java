@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.jackson.ThalwegJackson2Module;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
@@ -8,6 +9,7 @@ import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import java.time.InstantSource;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,6 +30,17 @@ public final class ServiceBeans {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return context.getEnvironment().getProperty("thalweg.url", "").isEmpty();
+        }
+    }
+
+    /* Spring Boot 4 finds the module for Jackson 3 by itself. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "com.fasterxml.jackson.databind.Module")
+    static final class Jackson2 {
+        @Bean
+        @ConditionalOnMissingBean
+        ThalwegJackson2Module thalwegJackson2Module() {
+            return new ThalwegJackson2Module();
         }
     }
 

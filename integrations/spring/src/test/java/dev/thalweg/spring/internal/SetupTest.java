@@ -1,0 +1,99 @@
+package dev.thalweg.spring.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.spring.ThalwegAutoConfiguration;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+
+class SetupTest {
+    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+
+    private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tenant=a                                                             | Set one of thalweg.embedded.data
+            embedded.in-memory=true                                              | thalweg.tenant is not set
+            tenant=a embedded.data=x url=http://127.0.0.1:1                      | thalweg.url and thalweg.embedded.data
+            tenant=a url=http://127.0.0.1:1                                      | thalweg.key is not set
+            tenant=a url=http://127.0.0.1:1 key=${MISSING}                       | thalweg.key refers to ${MISSING}
+            tenant=a url=127.0.0.1:1 key=hidden                                  | thalweg.url is '127.0.0.1:1'
+            tenant=a url=http://ada:hidden@127.0.0.1:1 key=hidden                | without a user
+            tenant=a url=http://127.0.0.1:1 key=hidden webhook-secret=hidden!    | thalweg.webhook-secret
+            tenant=a embedded.in-memory=true key=hidden                          | thalweg.key has 6 characters
+            tenant=a embedded.in-memory=true webhook-secret=hidden               | needs no webhooks
+            tenant=a embedded.in-memory=true embedded.port=70000                 | thalweg.embedded.port is 70000
+            tenant=a embedded.in-memory=true embedded.origins=app                | thalweg.embedded.origins is invalid
+            tenant=a embedded.in-memory=true embedded.retention=0                | thalweg.embedded.retention is invalid
+            tenant=a embedded.in-memory=true token-lifetime=10                   | thalweg.token-lifetime is 10s
+            tenant=a embedded.in-memory=true path=tokens/                        | thalweg.path is 'tokens/'
+            tenant=a embedded.in-memory=true public-url=ws://127.0.0.1           | thalweg.public-url is
+            tenant=a embedded.database.url=jdbc:h2:mem:;password=hidden          | jdbc:postgresql
+            tenant=a embedded.database.url=jdbc:postgresql://127.0.0.1:1/app     | thalweg.key is not set
+            """)
+    void invalidPropertiesSayWhatToSet(String properties, String expected) {
+        runner.withPropertyValues(properties.replaceAll("(^| )", "$1thalweg.").split(" ")).run(context -> {
+            FailureAnalysis analysis = new SetupException.Analyzer().analyze(context.getStartupFailure());
+
+            assertThat(analysis.getDescription() + " " + analysis.getAction()).contains(expected).doesNotContain("hidden");
+        });
+    }
+
+    @Test
+    void aMisspeltPropertyFails() {
+        runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.prot=0")
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("thalweg.embedded.prot"));
+    }
+
+    @Test
+    void anOldNettyNamesTheVersionOfThisBuild() throws Exception {
+        String property = "<netty.version>" + LocalService.NETTY + "</netty.version>";
+
+        assertThatExceptionOfType(SetupException.class)
+                .isThrownBy(() -> LocalService.requireNetty(new FilteredClassLoader("io.netty.channel.IoHandlerFactory")))
+                .withMessageContaining(property);
+        assertThat(Files.readString(ROOT.resolve("pom.xml"))).contains(property);
+        assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md"))).contains(property);
+    }
+
+    @Test
+    void theMetadataAndTheManualHaveEveryProperty() throws Exception {
+        List<String> described = new ArrayList<>();
+        for (JsonValue property : TestApplication.json(Files.readString(ROOT.resolve(
+                "integrations/spring/src/main/resources/META-INF/spring-configuration-metadata.json"), UTF_8))
+                .array("properties").values()) {
+            described.add(((JsonObject) property).string("name"));
+        }
+        List<String> names = names("thalweg", ThalwegProperties.class);
+
+        assertThat(described).filteredOn(name -> name.startsWith("thalweg.")).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md")))
+                .contains(names.stream().map(name -> "`" + name.substring("thalweg.".length()) + "`").toList());
+    }
+
+    private static List<String> names(String prefix, Class<?> type) {
+        List<String> names = new ArrayList<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            String name = prefix + "." + DataObjectPropertyName.toDashedForm(component.getName());
+            names.addAll(component.getType().isRecord() ? names(name, component.getType()) : List.of(name));
+        }
+        return names;
+    }
+}
