@@ -1,0 +1,51 @@
+// What thalweg/backend does with responses that a working application does not send.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { backendOptions, backendTokens } from "thalweg/backend";
+
+const BASE = "http://127.0.0.1:1/app/thalweg/";
+const REQUEST = { tenantId: "acme", documentId: "a&b", refresh: false };
+const responding = (status, body) => ({ fetch: async () => new Response(body, { status }) });
+const offline = { fetch: () => Promise.reject(new TypeError("Failed to fetch")) };
+
+test("the id of the document is encoded", async () => {
+    const tokens = backendTokens(BASE, { fetch: async (url) => Response.json({ token: url }) });
+    assert.equal(await tokens.fetchToken(REQUEST), "http://127.0.0.1:1/app/thalweg/token?document=a%26b");
+});
+
+test("the backend is not asked for a token without an id", async () => {
+    await assert.rejects(backendTokens(BASE, offline).fetchToken({ ...REQUEST, documentId: "" }), { status: 403, retryable: false });
+});
+
+test("only the backend's refusals are final", async () => {
+    for (const [options, expected] of [
+        [responding(403, '{"message":"no access"}'), { status: 403, retryable: false, message: "no access" }],
+        [responding(401, ""), { status: 401, retryable: false }],
+        [responding(302, ""), { status: 401, retryable: false }],
+        [responding(403, "<h1>Forbidden</h1>"), { status: 403, retryable: true }],
+        [responding(404, "{}"), { status: 404, retryable: true }],
+        [responding(500, "{}"), { status: 500, retryable: true }],
+        [responding(200, "<h1>Maintenance</h1>"), { status: 0, retryable: true }],
+        [offline, { status: 0, retryable: true }],
+    ]) {
+        await assert.rejects(backendTokens(BASE, options).fetchToken(REQUEST), expected);
+    }
+});
+
+test("a page remembers the service for when the backend is unreachable", async (t) => {
+    const items = new Map();
+    globalThis.window = { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } };
+    t.after(() => delete globalThis.window);
+    await assert.rejects(backendOptions(BASE, offline), { retryable: true });
+
+    await backendOptions(BASE, responding(200, '{"url":"/documents","tenant":"acme"}'));
+    const { url, tenant } = await backendOptions(BASE, offline);
+
+    assert.deepEqual([url, tenant], ["http://127.0.0.1:1/documents", "acme"]);
+    await assert.rejects(backendOptions(BASE, responding(401, "")), { status: 401 });
+});
+
+test("outside of a browser, the URL must be absolute", () => {
+    assert.throws(() => backendTokens(), /must be absolute/);
+});
