@@ -1,0 +1,150 @@
+// The page of CodeMirrorAndQuillIT for CodeMirror.
+import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
+import { Compartment, Transaction } from "@codemirror/state";
+import { EditorView, keymap } from "@codemirror/view";
+import { canRedo, canUndo, collaboration, redo, setInitialContent, undo } from "thalweg/codemirror";
+import { connect, countWrites, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+
+/* With CodeMirror's own history, as in its basic setup. */
+async function edit(options, extensions = [], doc = undefined) {
+    const view = new EditorView({
+        doc,
+        parent: document.body,
+        extensions: [history(), keymap.of([...defaultKeymap, ...historyKeymap]), extensions, options ? collaboration(options) : []],
+    });
+    await Promise.resolve();
+    return view;
+}
+
+const shown = (view) => view.state.doc.toString();
+
+const examples = {
+    async "opening replaces the editor's document and writes nothing"({ texts: [text] }) {
+        text.collaborative().apply([{ insert: "one\r\ntwo\r" }]);
+        const writes = countWrites(text);
+        const view = await edit({ text }, [], "draft");
+        same([shown(view), writes(), canUndo(view)], ["one\r\ntwo\r", 0, false]);
+        view.dispatch({ changes: { from: 8, insert: "!" } });
+        same(plain(text), "one\r\ntwo!\r");
+    },
+    async "initial content appears once"({ texts, settle }, kind) {
+        same(setInitialContent(texts[0], "a\r\nb\uFFFC"), true);
+        if (kind === "local") {
+            setInitialContent(texts[1], "a\r\nb\uFFFC");
+        }
+        await settle();
+        same(setInitialContent(texts[1], "other"), false);
+        const view = await edit({ text: texts[1] });
+        same([shown(view), undo(view)], ["a\nb", false]);
+    },
+    async "markers and attributes are kept"({ texts: [text] }) {
+        const stored = [{ insert: "\uFFFC", attributes: { $block: "heading" } }, { insert: "bold", attributes: { bold: true } }];
+        text.collaborative().apply(stored);
+        const view = await edit({ text });
+        view.dispatch({ changes: { from: 5, insert: "\uFFFC!" } });
+        same(text.collaborative().contents(), [...stored, { insert: "!" }]);
+        same(shown(view), plain(text));
+    },
+    async "surrogate pairs stay whole"({ texts: [text] }) {
+        const view = await edit({ text });
+        view.dispatch({ changes: { from: 0, insert: "😀😀\uD83D." } });
+        view.dispatch({ changes: { from: 1, to: 2, insert: "😁"[1] } });
+        view.dispatch({ changes: { from: 3, to: 4 } });
+        same([shown(view), plain(text)], ["😁.", "😁."]);
+    },
+    async "a read-only editor shows edits and makes none"({ texts: [text] }) {
+        const view = await edit({ text, readOnly: true });
+        text.collaborative().apply([{ insert: "notice" }]);
+        view.dispatch({ changes: { from: 0, insert: "x" } });
+        same([view.state.readOnly, shown(view), plain(text)], [true, "notice", "notice"]);
+        view.dispatch({ changes: { from: 0, insert: "x" }, filter: false });
+        await Promise.resolve();
+        same([shown(view), plain(text)], ["notice", "notice"]);
+    },
+    async "the editor follows the user's rights"({ texts: [text] }) {
+        const [options, setReadOnly] = withRights(text);
+        const view = await edit(options);
+        view.dispatch({ changes: { from: 0, insert: "a" } });
+        setReadOnly(true);
+        same([view.state.readOnly, undo(view)], [true, false]);
+        setReadOnly(false);
+        same([view.state.readOnly, undo(view), plain(text)], [false, true, ""]);
+    },
+    async "undo leaves out transactions that are not for the history"({ texts: [text] }) {
+        const view = await edit({ text });
+        view.dispatch({ changes: { from: 0, insert: "typed" } });
+        view.dispatch({ changes: { from: 0, insert: "kept " }, annotations: Transaction.addToHistory.of(false) });
+        same([undo(view), shown(view), canRedo(view), redo(view), shown(view)], [true, "kept ", true, true, "kept typed"]);
+    },
+    async "listeners may edit in response"({ texts: [text] }) {
+        const close = EditorView.updateListener.of(({ view, docChanged }) =>
+            docChanged && shown(view) === "(" && view.dispatch({ changes: { from: 1, insert: ")" } }));
+        const view = await edit({ text }, close);
+        text.collaborative().on("changed", () => plain(text) === "()" && text.collaborative().apply([{ insert: "f" }]));
+        view.dispatch({ changes: { from: 0, insert: "(" } });
+        same([shown(view), plain(text)], ["f()", "f()"]);
+    },
+    async "an editor can change to another text"({ texts }) {
+        texts[1].collaborative().apply([{ insert: "second" }]);
+        const compartment = new Compartment();
+        const view = await edit(undefined, compartment.of(collaboration({ text: texts[0] })));
+        view.dispatch({ changes: { from: 0, insert: "first" } });
+        view.dispatch({ effects: compartment.reconfigure(collaboration({ text: texts[1] })) });
+        await Promise.resolve();
+        texts[0].collaborative().apply([{ insert: "the " }]);
+        view.dispatch({ changes: { from: 6, insert: "!" } });
+        same([shown(view), ...texts.map(plain)], ["second!", "the first", "second!"]);
+    },
+};
+
+async function randomEdits({ texts, exchange, settle }, random) {
+    const views = await Promise.all(texts.map((text) => edit({ text })));
+    const writes = texts.map(countWrites);
+    const receive = async (deliver) => {
+        const before = writes.map((count) => count());
+        await deliver();
+        same(writes.map((count) => count()), before, "writes while receiving");
+    };
+    for (let step = 0; step < 60; step++) {
+        const view = random.pick(views);
+        const change = () => {
+            const from = random(view.state.doc.length + 1);
+            const insert = random.pick(["", "a", "two words", "\n", "\r\n", "😀", "\uD83D", "\uDE01", "\uFFFC"]);
+            return { from, to: Math.min(view.state.doc.length, from + random.pick([0, 0, 1, 4])), insert };
+        };
+        const choice = random(10);
+        if (choice < 2) {
+            await receive(() => exchange(random(3), random(3)));
+        } else if (choice < 4) {
+            (choice === 2 ? undo : redo)(view);
+        } else {
+            view.dispatch({ changes: choice < 6 ? [change(), change()] : change() });
+        }
+        // An editor that was reloaded would have the right text too, but only after a microtask.
+        same(views.map(shown), texts.map(plain), `step ${step}`);
+    }
+    await receive(settle);
+    same(views.map(shown), texts.map(() => plain(texts[0])), "at the end");
+    views.forEach((view) => view.destroy());
+}
+
+const users = {};
+
+globalThis.tests = {
+    examples: (kind) => runAll(kind, 2, examples),
+    random: (kind, seeds) => runSeeds(kind, seeds, randomEdits),
+    async join(kind, url, id, name, key) {
+        const options = await connect(kind, url, id, name);
+        users[key] = { ...options, view: await edit(options) };
+        users[key].view.dom.id = key;
+    },
+    type: (key, from, insert) => users[key].view.dispatch({ changes: { from, insert } }),
+    store: (key, word, insert) => insertBefore(users[key].text, word, insert),
+    synced: (key) => (users[key].session ?? users[key].container).synced(),
+    shown: () => Object.values(users).flatMap(({ view, text }) => [shown(view), plain(text)]),
+    caret: (key) => {
+        const caret = users[key].view.dom.querySelector(".thalweg-caret");
+        return caret && users[key].view.posAtDOM(caret);
+    },
+    leave: (key) => users[key].view.destroy(),
+};

@@ -1,0 +1,115 @@
+// Replicas of both kinds of text for the pages that test the bindings of CodeMirror and Quill.
+import * as full from "thalweg/full";
+import * as local from "thalweg/local";
+// It contains the service in memory, which a bundle cannot load on demand.
+import "thalweg/testing";
+
+const SCHEMA = { initialObjects: { text: full.SharedString } };
+
+/** Returns the options of a binding for a user of a running service. */
+export async function connect(kind, url, id, name) {
+    const user = { name };
+    if (kind === "local") {
+        const { text, session } = await local.openText(id, { url, tokenProvider: new local.InsecureTokenProvider("12345", name) });
+        return { text, session, user };
+    }
+    const container = await new full.ThalwegClient({ url, tokenProvider: new full.InsecureTokenProvider("12345", name) }).open(id, SCHEMA);
+    return { text: container.initialObjects.text, container, user };
+}
+
+/** Returns replicas that exchange edits only in `exchange(one, other)` and `settle()`. */
+export async function replicas(kind, count) {
+    const names = ["ada", "bob", "cy"].slice(0, count);
+    if (kind === "local") {
+        const texts = names.map((name) => new local.TextDocument(name));
+        const send = (from, to) => to.merge(from.encodeSince(to.versionVector()));
+        return {
+            texts,
+            exchange: async (one, other) => send(texts[one], texts[other]),
+            settle: async () => texts.forEach((from) => texts.forEach((to) => from !== to && send(from, to))),
+            close() {},
+        };
+    }
+    const service = full.ThalwegClient.inMemory();
+    const clients = names.map((name) => service.client(name));
+    const texts = [];
+    for (const client of clients) {
+        texts.push((await client.open("text", SCHEMA)).initialObjects.text);
+    }
+    const deliver = async (...some) => {
+        some.forEach((client) => service.resume(client));
+        await service.settled();
+        service.pause();
+    };
+    await deliver();
+    return { texts, exchange: (one, other) => deliver(clients[one], clients[other]), settle: () => deliver(...clients), close: () => service.close() };
+}
+
+/** Returns the options of a binding whose right to write a test can change. */
+export function withRights(text) {
+    const listeners = [];
+    const onReadOnlyChanged = (listener) => (listeners.push(listener), () => {});
+    const options = { text, session: { presence: () => ({}), on: () => () => {}, onReadOnlyChanged } };
+    return [options, (readOnly) => {
+        options.readOnly = readOnly;
+        listeners.forEach((listener) => listener(readOnly));
+    }];
+}
+
+export function plain(text) {
+    return text.collaborative().contents().map(({ insert }) => insert).join("");
+}
+
+export function insertBefore(text, word, insert) {
+    text.collaborative().apply([{ retain: plain(text).indexOf(word) }, { insert }]);
+}
+
+/** Returns a function that returns how many changes this replica has made since. */
+export function countWrites(text) {
+    let writes = 0;
+    text.collaborative().on("changed", (event) => (writes += Number(event.local)));
+    return () => writes;
+}
+
+/** Returns a seeded generator of integers below a limit. */
+export function randomOf(seed) {
+    let state = Math.imul(seed + 1, 0x9e3779b1);
+    const below = (limit) => {
+        state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+        return Math.floor((state / 2 ** 32) * limit);
+    };
+    return Object.assign(below, { pick: (values) => values[below(values.length)] });
+}
+
+function canonical(value) {
+    return JSON.stringify(value, (_, each) => (each && typeof each === "object" && !Array.isArray(each)
+        ? Object.fromEntries(Object.entries(each).sort(([one], [other]) => (one < other ? -1 : 1))) : each));
+}
+
+export function same(actual, expected, what = "value") {
+    if (canonical(actual) !== canonical(expected)) {
+        throw new Error(`${what}:\n  expected ${canonical(expected)}\n  but was  ${canonical(actual)}`);
+    }
+}
+
+/** Runs each test with new replicas, and returns the failures. */
+export async function runAll(kind, count, tests) {
+    const failures = [];
+    for (const [name, test] of Object.entries(tests)) {
+        const group = await replicas(kind, count);
+        try {
+            await test(group, kind);
+        } catch (error) {
+            failures.push(`${name}: ${error.stack}`);
+        } finally {
+            group.close();
+            document.body.replaceChildren();
+        }
+    }
+    return failures;
+}
+
+/** Runs a test for each of some seeds. */
+export function runSeeds(kind, seeds, test) {
+    return runAll(kind, 3, Object.fromEntries(Array.from({ length: seeds }, (_, seed) => [`seed ${seed}`, (group) => test(group, randomOf(seed))])));
+}

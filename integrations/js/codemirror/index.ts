@@ -1,0 +1,297 @@
+/** Connects CodeMirror 6 to a `SharedString` or a local-first text. Positions in the editor are those of the text. */
+
+import {
+    Annotation, EditorSelection, EditorState, Facet, Prec, StateEffect, StateField, Text as Lines, Transaction,
+    type ChangeSet, type ChangeSpec, type Extension, type Range, type TransactionSpec,
+} from "@codemirror/state";
+import {
+    Decoration, EditorView, ViewPlugin, WidgetType, keymap, type DecorationSet, type PluginValue, type ViewUpdate,
+} from "@codemirror/view";
+import { Binding, collaborativeText, initializeText, type BindingOptions } from "../internal/binding.js";
+import { MARKER, cleanText, type Span } from "../internal/blocks.js";
+import { caretElement, selectionColor, type RemoteCursor } from "../internal/cursors.js";
+import type { CollaborativeText, Edit } from "../thalweg-local.js";
+
+export type { BindingOptions as CollaborationOptions, Text } from "../internal/binding.js";
+export type { User } from "../internal/cursors.js";
+
+/** Marks the transactions that show the text. They are not written to it. */
+const shown = Annotation.define<true>();
+const setReadOnly = StateEffect.define<boolean>();
+const plugins = Facet.define<ViewPlugin<Connection>>();
+
+/**
+ * Returns the extension that makes an editor show and edit a text, with the cursors of other users and with undo of this
+ * user's edits.
+ *
+ * If the editor's `doc` differs from the text, the text replaces it in a microtask after the editor was created.
+ */
+export function collaboration(options: BindingOptions): Extension {
+    const text = collaborativeText(options.text);
+    const isReadOnly = () => options.readOnly === true || text.readOnly;
+    const readOnly = StateField.define<boolean>({
+        create: isReadOnly,
+        update: (value, { effects }) => effects.findLast((effect) => effect.is(setReadOnly))?.value ?? value,
+    });
+    const plugin = ViewPlugin.define((view) => new Connection(view, options, view.state.field(readOnly)),
+        { decorations: ({ cursors }) => cursors });
+    // Before the keys of CodeMirror's own history, and before listeners of the application.
+    return Prec.highest([
+        plugin,
+        plugins.of(plugin),
+        readOnly,
+        EditorState.readOnly.computeN([readOnly], (state) => (state.field(readOnly) ? [true] : [])),
+        EditorState.changeFilter.of(() => !isReadOnly()),
+        // Otherwise CodeMirror drops carriage returns, and all later positions differ.
+        EditorState.lineSeparator.of("\n"),
+        EditorView.clipboardInputFilter.of((input) => cleanText(withLineFeeds(input))),
+        EditorState.transactionFilter.of(withValidText),
+        EditorView.updateListener.of(({ view }) => view.plugin(plugin)?.write()),
+        keymap.of([
+            { key: "Mod-z", run: always(undo) },
+            { key: "Mod-Shift-z", run: always(redo) },
+            { win: "Ctrl-y", linux: "Ctrl-y", run: always(redo) },
+        ]),
+        EditorView.domEventHandlers({
+            beforeinput: ({ inputType }, view) =>
+                inputType === "historyUndo" ? always(undo)(view) : inputType === "historyRedo" && always(redo)(view),
+        }),
+    ]);
+}
+
+/** Undoes the latest edits of this user, and returns whether there were any. It is a command of CodeMirror. */
+export function undo(view: EditorView): boolean {
+    return canUndo(view) && bindingOf(view)!.undo();
+}
+
+/** Redoes what {@link undo} has undone last, and returns whether the text has changed. */
+export function redo(view: EditorView): boolean {
+    return canRedo(view) && bindingOf(view)!.redo();
+}
+
+export function canUndo(view: EditorView): boolean {
+    return !view.state.readOnly && bindingOf(view)?.canUndo === true;
+}
+
+export function canRedo(view: EditorView): boolean {
+    return !view.state.readOnly && bindingOf(view)?.canRedo === true;
+}
+
+/**
+ * Gives a new text its first contents, which cannot be undone.
+ *
+ * A local-first text gets them if it has no history. They appear once, however many replicas do this with equal contents.
+ * A `SharedString` gets them if it is empty, so only its creator may do this, before others can open it.
+ *
+ * @returns whether the text has changed
+ */
+export function setInitialContent(text: { collaborative(): CollaborativeText }, content: string): boolean {
+    const insert = cleanText(withLineFeeds(content));
+    return initializeText(text, insert ? [{ insert }] : []);
+}
+
+function bindingOf(view: EditorView): Binding | undefined {
+    const [plugin] = view.state.facet(plugins);
+    return plugin && view.plugin(plugin)?.binding;
+}
+
+/* With nothing to undo, the key must still not reach CodeMirror's history or that of the browser. */
+function always(command: (view: EditorView) => boolean): (view: EditorView) => true {
+    return (view) => {
+        command(view);
+        return true;
+    };
+}
+
+function withLineFeeds(input: string): string {
+    return input.replace(/\r\n?/g, "\n");
+}
+
+function splitsPair(doc: Lines, position: number): boolean {
+    return position > 0 && (doc.sliceString(position - 1, position + 1).codePointAt(0) ?? 0) > 0xffff;
+}
+
+/** Removes inserted markers, and the halves of surrogate pairs that a transaction inserts or leaves behind. */
+function withValidText(transaction: Transaction): readonly TransactionSpec[] {
+    const invalid: ChangeSpec[] = [];
+    transaction.changes.iterChangedRanges((_from, _to, from, to) => {
+        const doc = transaction.newDoc;
+        const start = Math.max(0, from - 1);
+        for (const { 0: found, index } of doc.sliceString(start, to + 1).matchAll(/[\uFFFC\p{Surrogate}]/gu)) {
+            const at = start + index;
+            if (found === MARKER ? at >= from && at < to : !splitsPair(doc, at) && !splitsPair(doc, at + 1)) {
+                invalid.push({ from: at, to: at + 1 });
+            }
+        }
+    });
+    return invalid.length === 0 ? [transaction] : [transaction, { changes: invalid, sequential: true }];
+}
+
+/** Converts a change of the editor. One that replaces half of a surrogate pair replaces all of it. */
+function editsOf({ changes, startState, newDoc }: Transaction): Edit[] {
+    const ranges: { from: number; to: number; start: number; end: number }[] = [];
+    changes.iterChangedRanges((from, to, start, end) => {
+        const before = Number(splitsPair(startState.doc, from));
+        const after = Number(splitsPair(startState.doc, to));
+        const last = ranges.at(-1);
+        if (last && last.to > from - before) {
+            Object.assign(last, { to: to + after, end: end + after });
+        } else {
+            ranges.push({ from: from - before, to: to + after, start: start - before, end: end + after });
+        }
+    });
+    return ranges.flatMap(({ from, to, start, end }, i) =>
+        [{ retain: from - (ranges[i - 1]?.to ?? 0) }, { delete: to - from }, { insert: newDoc.sliceString(start, end) }]);
+}
+
+function changesOf(edits: readonly Edit[], state: EditorState): ChangeSet {
+    const changes: ChangeSpec[] = [];
+    let from = 0;
+    for (const edit of edits) {
+        if ("insert" in edit) {
+            changes.push({ from, insert: Lines.of(edit.insert.split("\n")) });
+        } else if ("delete" in edit) {
+            changes.push({ from, to: from + edit.delete });
+            from += edit.delete;
+        } else {
+            from += edit.retain;
+        }
+    }
+    return state.changes(changes);
+}
+
+class Caret extends WidgetType {
+    constructor(private readonly cursor: RemoteCursor) {
+        super();
+    }
+
+    override eq({ cursor }: Caret): boolean {
+        return cursor.name === this.cursor.name && cursor.color === this.cursor.color;
+    }
+
+    override toDOM(view: EditorView): HTMLElement {
+        return caretElement(view.dom.ownerDocument, this.cursor);
+    }
+}
+
+class Connection implements PluginValue {
+    readonly binding: Binding;
+    cursors: DecorationSet = Decoration.none;
+    /* Listeners of the text may dispatch transactions, so edits are written when the update of the editor has ended. */
+    readonly #unwritten: Transaction[] = [];
+    /* Whether the editor's document is about to be replaced by the text. */
+    #outdated = false;
+    #destroyed = false;
+
+    /** @param readOnly what the editor's state was created with */
+    constructor(private readonly view: EditorView, options: BindingOptions, readOnly: boolean) {
+        this.binding = new Binding(options, {
+            dom: view.contentDOM,
+            changed: (edits) => this.#changed(edits),
+            selection: () => (this.#outdated ? undefined : view.state.selection.main),
+            select: (position) => {
+                if (!this.#outdated) {
+                    this.#show({ selection: EditorSelection.cursor(Math.min(position, view.state.doc.length)), scrollIntoView: true });
+                }
+            },
+            cursorsChanged: () => this.#show({}),
+            readOnlyChanged: () => this.#show({ effects: setReadOnly.of(this.binding.readOnly) }),
+        });
+        if (view.state.doc.toString() !== this.#contents() || this.binding.readOnly !== readOnly) {
+            this.#reload();
+        } else {
+            this.cursors = this.#decorate();
+        }
+    }
+
+    #contents(): string {
+        return (this.binding.text.contents() as Span[]).map(({ insert }) => insert).join("");
+    }
+
+    #show(spec: TransactionSpec): void {
+        const annotations = [shown.of(true), Transaction.remote.of(true), Transaction.addToHistory.of(false)];
+        this.view.dispatch({ ...spec, annotations, filter: false });
+    }
+
+    #changed(edits: readonly Edit[]): void {
+        if (this.#outdated) {
+            return;
+        }
+        try {
+            this.#show({ changes: changesOf(edits, this.view.state) });
+        } catch {
+            // The program has edited the text during an update of the editor.
+            this.#reload();
+        }
+    }
+
+    #reload(): void {
+        this.#outdated = true;
+        this.#unwritten.length = 0;
+        queueMicrotask(() => {
+            if (this.#destroyed) {
+                return;
+            }
+            this.#outdated = false;
+            const { doc, selection } = this.view.state;
+            const contents = this.#contents();
+            const effects = setReadOnly.of(this.binding.readOnly);
+            this.#show(contents === doc.toString() ? { effects } : {
+                effects,
+                changes: { from: 0, to: doc.length, insert: Lines.of(contents.split("\n")) },
+                selection: { anchor: Math.min(selection.main.head, contents.length) },
+            });
+        });
+    }
+
+    update({ transactions, changes, selectionSet, docChanged, view }: ViewUpdate): void {
+        if (this.#outdated) {
+            this.cursors = Decoration.none;
+            return;
+        }
+        this.#unwritten.push(...transactions.filter((each) => each.docChanged && !each.annotation(shown)));
+        const edited = this.#unwritten.length > 0;
+        this.cursors = !edited && transactions.some((each) => each.annotation(shown)) ? this.#decorate() : this.cursors.map(changes);
+        if (!docChanged && transactions.some((each) => each.isUserEvent("select")) && !this.binding.composing) {
+            this.binding.stopCapturing();
+        }
+        if ((edited || selectionSet) && view.hasFocus) {
+            this.binding.selectionChanged();
+        }
+    }
+
+    write(): void {
+        if (this.#unwritten.length > 0 && this.binding.readOnly) {
+            // The transaction has skipped the filters.
+            this.#reload();
+        }
+        for (let next = this.#unwritten.shift(); next; next = this.#unwritten.shift()) {
+            try {
+                this.binding.apply(editsOf(next), next.annotation(Transaction.addToHistory) !== false);
+            } catch (error) {
+                // The editor must not go on showing what the text has refused.
+                this.#reload();
+                throw error;
+            }
+        }
+    }
+
+    #decorate(): DecorationSet {
+        const ranges: Range<Decoration>[] = [];
+        const { length } = this.view.state.doc;
+        for (const cursor of this.binding.cursors()) {
+            const [from, to] = [Math.min(cursor.anchor, cursor.head, length), Math.min(Math.max(cursor.anchor, cursor.head), length)];
+            ranges.push(Decoration.widget({ widget: new Caret(cursor), side: 1 }).range(Math.min(cursor.head, length)));
+            if (from < to) {
+                const attributes = { style: `background-color: ${selectionColor(cursor)}` };
+                ranges.push(Decoration.mark({ class: "thalweg-selection", attributes }).range(from, to));
+            }
+        }
+        return Decoration.set(ranges, true);
+    }
+
+    destroy(): void {
+        this.#destroyed = true;
+        this.binding.destroy();
+    }
+}
