@@ -143,8 +143,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- CodeMirror for the text panel, if npm is available. -->
-            <id>codemirror</id>
+            <!-- CodeMirror and Tiptap for the text panels, if npm is available. -->
+            <id>editors</id>
             <phase>${thalweg.phase.codemirror}</phase>
             <goals>
               <goal>run</goal>
@@ -152,8 +152,8 @@
             <configuration>
               <skip>${thalweg.web.skip}</skip>
               <target>
-                <exec executable="${project.basedir}/codemirror/bundle" failonerror="true">
-                  <arg value="${project.build.directory}/site/codemirror"/>
+                <exec executable="${project.basedir}/editors/bundle" failonerror="true">
+                  <arg value="${project.build.directory}/site/editors"/>
                 </exec>
               </target>
             </configuration>

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** The demo panel of a collaborative text: two editors, other tabs, persistence and history. */
+/** The demo panels of plain and rich text: two editors, other tabs, persistence and history. */
 class TextPanelIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final Path SITE = ROOT.resolve(Path.of("web", "target", "site"));
@@ -33,7 +33,7 @@ class TextPanelIT {
     private Locator panel;
 
     private void open(StaticServer host, String target) {
-        Assumptions.assumeTrue(Files.exists(SITE.resolve(Path.of("codemirror", "LICENSES.txt"))),
+        Assumptions.assumeTrue(Files.exists(SITE.resolve(Path.of("editors", "LICENSES.txt"))),
                 "the page was built without npm");
         page = browser.visit(host.address("/local.html?target=" + target + "#draft=" + target),
                 new Browser.NewContextOptions().setViewportSize(1280, 900).setReducedMotion(ReducedMotion.REDUCE));
@@ -57,6 +57,7 @@ class TextPanelIT {
         try (StaticServer host = StaticServer.of(SITE)) {
             open(host, target);
             has(panel, "data-target", target);
+            richText();
 
             type("a", "Control+End", "low ford");
             shows("a", "low ford");
@@ -75,7 +76,7 @@ class TextPanelIT {
 
             // Both edit offline and converge afterwards.
             offline("a").check();
-            assertThat(copy("b").locator(".other-caret")).hasCount(0);
+            assertThat(copy("b").locator("[data-other]")).hasCount(0);
             type("a", "Control+End", " is dry");
             type("b", "Control+End", " at noon");
             shows("a", "the low ford is dry");
@@ -93,17 +94,55 @@ class TextPanelIT {
             shows("b", merged);
 
             // A's undo reverts only A's edits, in both editors.
-            press("a", "Control+z");
-            shows("a", "the low ford at noon");
+            pressUntil("a", "Control+z", "the low ford at noon");
             shows("b", "the low ford at noon");
-            press("a", "Control+Shift+Z");
+            pressUntil("a", "Control+Shift+Z", merged);
             shows("b", merged);
-            press("b", "Control+z");
+            pressUntil("b", "Control+z", "the low ford is dry");
             shows("a", "the low ford is dry");
 
             history();
+            page.screenshot(new Page.ScreenshotOptions().setFullPage(true)
+                    .setPath(ROOT.resolve(Path.of("e2e", "target", "screenshots", "editor-" + target + ".png"))));
             narrow("editor-narrow-" + target);
         }
+    }
+
+    /* While the link is cut, A splits a paragraph and makes a quote of it, and B types in it. */
+    private void richText() {
+        Locator rich = page.locator("[data-rich-editors]");
+        rich.scrollIntoViewIfNeeded();
+        has(rich, "data-state", "alike");
+        Locator a = rich.locator("[data-rich-editor=a]");
+        Locator b = rich.locator("[data-rich-editor=b]");
+        rich.locator("[data-control=link]").click();
+        placeCaret(a, "Note");
+        page.keyboard().press("Enter");
+        a.locator("[data-control=quote]").click();
+        placeCaret(b, "depth");
+        page.keyboard().type("exact ");
+        has(rich, "data-state", "apart");
+        assertThat(a.locator("blockquote")).hasText("Note the depth in the log.");
+        assertThat(b.locator("blockquote")).hasCount(0);
+        assertThat(rich.locator(".thalweg-caret")).hasCount(0);
+
+        rich.locator("[data-control=link]").click();
+        has(rich, "data-state", "alike");
+        for (Locator editor : List.of(a, b)) {
+            assertThat(editor.locator(".thalweg-caret")).hasCount(1);
+            // The names at the carets are text, too.
+            assertThat(editor.locator("blockquote")).hasText(Pattern.compile("Note the exact \\W?B?\\W?depth in the"));
+        }
+    }
+
+    private void placeCaret(Locator editor, String word) {
+        editor.locator(".tiptap").evaluate("""
+                ({ editor }, word) => editor.state.doc.descendants((node, position) => {
+                  if (node.text?.includes(word)) {
+                    editor.commands.setTextSelection(position + node.text.indexOf(word));
+                    editor.view.focus();
+                  }
+                })""", word);
     }
 
     private void history() {
@@ -152,7 +191,7 @@ class TextPanelIT {
             type(other, "a", "Control+Home", "well ");
             shows("a", "well kept off line");
             shows("b", "well kept off line");
-            assertThat(copy("a").locator(".other-caret[data-other^='A·']")).hasCount(1);
+            assertThat(copy("a").locator("[data-other^='A·']")).hasCount(1);
             other.close();
             has(copy("a"), "data-others", "1");
 
@@ -233,14 +272,14 @@ class TextPanelIT {
         type(there, "a", "Control+End", " 24");
         shows("a", "gauge 24");
         shows("b", "gauge 24");
-        assertThat(copy("a").locator(".other-caret[data-other^='A·']")).hasCount(1);
+        assertThat(copy("a").locator("[data-other^='A·']")).hasCount(1);
         has(far, "data-pending", "0");
 
         // One browser stays offline during a reload.
         for (String side : List.of("a", "b")) {
             there.locator("[data-editor=" + side + "] [data-control=offline]").check();
         }
-        assertThat(copy("a").locator(".other-caret[data-other^='A·']")).hasCount(0);
+        assertThat(copy("a").locator("[data-other^='A·']")).hasCount(0);
         type(there, "a", "Control+Home", "low ");
         has(far, "data-kept", "true");
         type("b", "Control+End", " feet");
@@ -284,9 +323,9 @@ class TextPanelIT {
     @Test
     void reportsAMissingEditor() throws IOException {
         try (StaticServer host = StaticServer.of(SITE)) {
-            browser.expect("codemirror/editor\\.js");
+            browser.expect("editors/codemirror\\.js");
             page = browser.blank(new Browser.NewContextOptions());
-            page.route("**/codemirror/editor.js", route -> route.abort());
+            page.route("**/editors/codemirror.js", route -> route.abort());
             page.navigate(host.address("/local.html?target=js"));
             panel = page.locator("[data-editors]");
             panel.scrollIntoViewIfNeeded();
@@ -313,6 +352,14 @@ class TextPanelIT {
 
     private void press(String side, String key) {
         copy(side).locator(".live .cm-content").press(key);
+    }
+
+    /* A pause between two keys begins a new step of undo, so a word may need a step for each letter. */
+    private void pressUntil(String side, String key, String text) {
+        for (int i = 0; i < 8 && !text(side).equals(text); i++) {
+            press(side, key);
+        }
+        shows(side, text);
     }
 
     private void type(String side, String key, String text) {

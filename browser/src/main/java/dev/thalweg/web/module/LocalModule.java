@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.text.internal.AbstractText;
 import org.teavm.jso.JSExportClasses;
 
 /**
@@ -11,4 +12,9 @@ import org.teavm.jso.JSExportClasses;
     JsSigningKey.class, JsSignedReplica.class, JsSignedText.class, JsTesting.class})
 public final class LocalModule {
     private LocalModule() {}
+
+    /** Returns a text as an instance of the JavaScript class {@code CollaborativeText}, for the demo. Not API. */
+    public static Object export(AbstractText text) {
+        return new JsCollaborativeText(text);
+    }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.web.local;
 
 import dev.thalweg.web.dom.El;
 import dev.thalweg.web.local.editor.Editors;
+import dev.thalweg.web.local.editor.RichEditors;
 import dev.thalweg.web.local.field.PresencePanel;
 import dev.thalweg.web.local.table.TablePanel;
 import dev.thalweg.web.local.topology.TopologyPanel;
@@ -28,6 +29,7 @@ public final class Local {
         El place = El.existing(host).attr("data-target", target);
         switch (sheet) {
             case "editor" -> Editors.mount(place);
+            case "rich" -> RichEditors.mount(place);
             case "topology" -> TopologyPanel.mount(place, new BrowserTimers());
             case "trust" -> TrustPanel.mount(place);
             case "field" -> PresencePanel.start(place);

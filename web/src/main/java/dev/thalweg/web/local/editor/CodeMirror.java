@@ -1,15 +1,20 @@
 package dev.thalweg.web.local.editor;
 
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TextChange;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.web.dom.El;
-import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /**
- * A CodeMirror editor. Both sides exchange changes, never the whole text. The JavaScript part is {@code
- * codemirror/src/editor.js}.
+ * A CodeMirror editor: one that the binding {@code thalweg/codemirror} connects to a text, or a view of earlier
+ * versions. The TypeScript part is {@code editors/src/codemirror.ts}.
  */
 final class CodeMirror {
     private final JSObject view;
@@ -18,50 +23,31 @@ final class CodeMirror {
         this.view = view;
     }
 
-    /** Receives the user's input. */
-    interface Listener {
-        /** Reports an edit. If a transaction has several, each refers to the text after the previous one. */
-        void edited(int position, int removed, String inserted);
-
-        /** Reports the selection, also after edits. */
-        void selected(int anchor, int head);
-
-        void undo(boolean again);
+    @JSFunctor
+    private interface Send extends JSObject {
+        void accept(String selection);
     }
 
     @JSFunctor
-    private interface Edited extends JSObject {
-        void accept(int position, int removed, String inserted);
-    }
-
-    @JSFunctor
-    private interface Selected extends JSObject {
-        void accept(int anchor, int head);
-    }
-
-    @JSFunctor
-    private interface Undone extends JSObject {
-        void accept(boolean again);
-    }
-
-    @JSFunctor
-    private interface Loaded extends JSObject {
-        void accept(boolean there);
+    private interface Others extends JSObject {
+        String get();
     }
 
     /**
-     * Loads CodeMirror.
+     * Creates an editor of a text.
      *
-     * @param loaded receives whether the page contains it
+     * @param selected receives the user's selection, to be sent to others
+     * @param others returns the selections of other users by agent
      */
-    static void load(java.util.function.Consumer<Boolean> loaded) {
-        load("codemirror/editor.js", loaded::accept);
-    }
-
-    /** Creates an editor. */
-    static CodeMirror open(El host, String label, Listener listener) {
-        return new CodeMirror(
-                open(host.node(), label, listener::edited, listener::selected, listener::undo));
+    static CodeMirror open(El host, String name, RichText text, Consumer<JsonValue> selected,
+            Supplier<JsonObject> others) {
+        return new CodeMirror(open(host.node(), name, EditorScripts.export(text), text.text(), selection -> {
+            try {
+                selected.accept(JsonValue.parse(selection));
+            } catch (ProtocolException e) {
+                throw new IllegalStateException("the editor's selection cannot be read", e);
+            }
+        }, () -> others.get().toJson()));
     }
 
     /** Creates a read-only view. */
@@ -69,12 +55,8 @@ final class CodeMirror {
         return new CodeMirror(show(host.node(), label));
     }
 
-    /**
-     * Applies a change to the text.
-     *
-     * @param select whether to move the caret to the end of the last edit
-     */
-    void change(TextChange change, boolean select) {
+    /** Applies a change to a read-only view. */
+    void change(TextChange change) {
         int count = 0;
         for (TextChange.Edit edit : change.edits()) {
             count += edit instanceof TextChange.Edit.Retain ? 0 : 1;
@@ -100,14 +82,16 @@ final class CodeMirror {
                 }
             }
         }
-        change(view, from, to, texts, select);
+        change(view, from, to, texts);
     }
 
-    /** Sets the text of an empty editor. */
-    void fill(String text) {
-        if (!text.isEmpty()) {
-            change(new TextChange(List.of(new TextChange.Edit.Insert(text))), false);
-        }
+    /** Undoes or redoes the user's last step. */
+    void revert(boolean again) {
+        revert(view, again);
+    }
+
+    boolean canRevert(boolean again) {
+        return canRevert(view, again);
     }
 
     /**
@@ -124,9 +108,9 @@ final class CodeMirror {
         share(view, next);
     }
 
-    /** Shows the carets of other replicas. */
-    void others(int[] anchors, int[] heads, String[] names, String[] sides) {
-        others(view, anchors, heads, names, sides);
+    /** Shows the selections of other users again. */
+    void selectionsChanged() {
+        selectionsChanged(view);
     }
 
     /** Assigns CSS classes to ranges, which may overlap. */
@@ -139,32 +123,18 @@ final class CodeMirror {
         measure(view);
     }
 
-    @JSBody(params = {"address", "loaded"}, script = """
-            if (globalThis.thalwegCodeMirror) {
-              loaded(true);
-            } else {
-              var program = document.createElement('script');
-              program.type = 'module';
-              program.src = address;
-              program.onload = function() { loaded(!!globalThis.thalwegCodeMirror); };
-              program.onerror = function() { loaded(false); };
-              document.head.appendChild(program);
-            }
+    @JSBody(params = {"host", "name", "text", "doc", "send", "others"}, script = """
+            return thalwegCodeMirror.open(host, name, text, doc, send, others);
             """)
-    private static native void load(String address, Loaded loaded);
-
-    @JSBody(params = {"host", "label", "edited", "selected", "undone"}, script = """
-            return thalwegCodeMirror.open(host, label, edited, selected, undone);
-            """)
-    private static native JSObject open(JSObject host, String label, Edited edited, Selected selected, Undone undone);
+    private static native JSObject open(JSObject host, String name, Object text, String doc, Send send, Others others);
 
     @JSBody(params = {"host", "label"}, script = "return thalwegCodeMirror.show(host, label);")
     private static native JSObject show(JSObject host, String label);
 
-    @JSBody(params = {"view", "from", "to", "texts", "select"}, script = """
-            view.change(Array.from(from), Array.from(to), Array.from(texts), select);
+    @JSBody(params = {"view", "from", "to", "texts"}, script = """
+            view.change(Array.from(from), Array.from(to), Array.from(texts));
             """)
-    private static native void change(JSObject view, int[] from, int[] to, String[] texts, boolean select);
+    private static native void change(JSObject view, int[] from, int[] to, String[] texts);
 
     @JSBody(params = {"view", "from", "to", "behind"}, script = "view.pend(from, to, behind);")
     private static native void pend(JSObject view, int from, int to, int behind);
@@ -172,10 +142,14 @@ final class CodeMirror {
     @JSBody(params = {"view", "next"}, script = "view.share(next);")
     private static native void share(JSObject view, int next);
 
-    @JSBody(params = {"view", "anchors", "heads", "names", "sides"}, script = """
-            view.others(Array.from(anchors), Array.from(heads), Array.from(names), Array.from(sides));
-            """)
-    private static native void others(JSObject view, int[] anchors, int[] heads, String[] names, String[] sides);
+    @JSBody(params = "view", script = "view.selectionsChanged();")
+    private static native void selectionsChanged(JSObject view);
+
+    @JSBody(params = {"view", "again"}, script = "view.revert(!!again);")
+    private static native void revert(JSObject view, boolean again);
+
+    @JSBody(params = {"view", "again"}, script = "return view.canRevert(!!again);")
+    private static native boolean canRevert(JSObject view, boolean again);
 
     @JSBody(params = {"view", "from", "to", "classes"}, script = """
             view.decorate(Array.from(from), Array.from(to), Array.from(classes));

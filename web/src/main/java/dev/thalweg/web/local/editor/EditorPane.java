@@ -1,17 +1,17 @@
 package dev.thalweg.web.local.editor;
 
-import dev.thalweg.eventgraph.TextChange;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.web.dom.El;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One of the two editors with its controls and metrics. */
-final class EditorPane implements TextReplica.View, CodeMirror.Listener {
+final class EditorPane implements TextReplica.View {
     private static final double SETTLED = 200;
 
     private final String side;
@@ -35,7 +35,6 @@ final class EditorPane implements TextReplica.View, CodeMirror.Listener {
     private @Nullable Transports transports;
     private @Nullable CodeMirror editor;
     private @Nullable Subscription settling;
-    private boolean editing;
 
     /**
      * Creates an empty pane.
@@ -98,11 +97,10 @@ final class EditorPane implements TextReplica.View, CodeMirror.Listener {
     void begin(TextDocument document, int stored, ReplicaStorage.SharingState sharingState, ReplicaStorage storage,
             String note, String channel,
             Consumer<String> peerSeen) {
-        CodeMirror made = CodeMirror.open(live, "Text of editor " + name(), this);
-        editor = made;
-        made.fill(document.text());
         Transports opened = new Transports(channel, settled, peerSeen);
         TextReplica mine = new TextReplica(document, stored, sharingState, storage, timers, opened, this);
+        CodeMirror made = CodeMirror.open(live, name(), mine.text(), mine::select, () -> selections(mine));
+        editor = made;
         replica = mine;
         transports = opened;
         opened.serve(mine);
@@ -130,42 +128,22 @@ final class EditorPane implements TextReplica.View, CodeMirror.Listener {
         }
     }
 
-    @Override
-    public void edited(int position, int removed, String inserted) {
-        TextReplica mine = replica;
-        if (mine != null) {
-            mine.edit(position, removed, inserted);
-            editing = true;
-        }
-    }
-
-    @Override
-    public void selected(int anchor, int head) {
-        TextReplica mine = replica;
-        if (mine != null) {
-            mine.select(anchor, head);
-            if (editing) {
-                editing = false;
-                mine.edited();
-            } else {
-                mine.pause();
-            }
-        }
-    }
-
-    @Override
-    public void undo(boolean again) {
-        TextReplica mine = replica;
-        if (mine != null) {
-            mine.revert(again);
-        }
-    }
-
-    @Override
-    public void changed(TextChange change, boolean own) {
+    private void undo(boolean again) {
         if (editor != null) {
-            editor.change(change, own);
+            editor.revert(again);
+            stateChanged();
         }
+    }
+
+    /* Each page has an editor A and an editor B, so the names depend on who sees them. */
+    private JsonObject selections(TextReplica mine) {
+        JsonObject.Builder named = JsonObject.builder();
+        mine.selections().forEach((agent, selection) -> {
+            if (selection instanceof JsonObject object) {
+                named.put(agent, object.with("name", JsonValue.of(Agents.label(agent, neighbour.test(agent)))));
+            }
+        });
+        return named.build();
     }
 
     @Override
@@ -184,23 +162,9 @@ final class EditorPane implements TextReplica.View, CodeMirror.Listener {
 
     @Override
     public void moved() {
-        TextReplica mine = replica;
-        if (mine == null || editor == null) {
-            return;
+        if (editor != null) {
+            editor.selectionsChanged();
         }
-        List<RemoteCaret> remoteCarets = mine.remoteCarets();
-        int[] anchors = new int[remoteCarets.size()];
-        int[] heads = new int[remoteCarets.size()];
-        String[] names = new String[remoteCarets.size()];
-        String[] sides = new String[remoteCarets.size()];
-        for (int i = 0; i < remoteCarets.size(); i++) {
-            RemoteCaret caret = remoteCarets.get(i);
-            anchors[i] = caret.anchor();
-            heads[i] = caret.head();
-            sides[i] = RemoteCaret.side(caret.agent());
-            names[i] = caret.name(neighbour.test(caret.agent()));
-        }
-        editor.others(anchors, heads, names, sides);
     }
 
     @Override
@@ -221,17 +185,23 @@ final class EditorPane implements TextReplica.View, CodeMirror.Listener {
         pending.attr("class", only > 0 ? "standing only-here" : "standing").text((only > 0
                 ? only + (only == 1 ? " event is" : " events are") + " not shared yet"
                 : "Everything is shared") + (mine.isOnline() ? ". " + company(mine.others()) : ". Offline."));
-        undo.enabled(mine.canUndo());
-        redo.enabled(mine.canRedo());
+        enableButtons();
         playback.grown();
         if (settling == null) {
             settling = timers.schedule(SETTLED, () -> {
                 settling = null;
+                // The steps of undo change after the event of an undo.
+                enableButtons();
                 metrics.show(mine, place);
                 graph.show(mine);
                 settled.run();
             });
         }
+    }
+
+    private void enableButtons() {
+        undo.enabled(editor != null && editor.canRevert(false));
+        redo.enabled(editor != null && editor.canRevert(true));
     }
 
     private static String company(int others) {

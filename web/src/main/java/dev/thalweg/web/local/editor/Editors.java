@@ -98,15 +98,7 @@ public final class Editors {
                 Address.reload();
             }
         });
-        CodeMirror.load(there -> {
-            if (there) {
-                open();
-            } else {
-                place.attr("data-state", "without");
-                place.only(List.of(El.of("p", "").text("The editor is CodeMirror, a package of npm. This page was "
-                        + "built without npm, so this panel is empty.")));
-            }
-        });
+        EditorScripts.load("CodeMirror", place, this::open);
     }
 
     private void open() {

@@ -50,7 +50,7 @@ final class GraphDrawing {
                 link(latest, parent, x(i, slot, 0), y(lane), slot, links);
             }
             double middle = x(i, slot, PART * shared / count);
-            String css = "strand side-" + RemoteCaret.side(run.agent());
+            String css = "strand side-" + Agents.side(run.agent());
             if (shared > 0) {
                 parts.add(line(css, x(i, slot, 0), middle, y(lane)));
             }

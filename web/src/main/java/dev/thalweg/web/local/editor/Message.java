@@ -2,9 +2,9 @@ package dev.thalweg.web.local.editor;
 
 import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.TableJson;
-import dev.thalweg.eventgraph.TextJson;
-import dev.thalweg.eventgraph.TextRun;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
@@ -66,7 +66,7 @@ sealed interface Message {
     }
 
     /** Events, each after its parents. */
-    record Events(String from, List<TextRun> runs) implements Message {
+    record Events(String from, List<EventRun> runs) implements Message {
         /** Copies the list. */
         public Events {
             runs = List.copyOf(runs);
@@ -104,7 +104,7 @@ sealed interface Message {
         return switch (type) {
             case "has" -> new Has(from, TableJson.readKnown(json.require("versions")),
                     Wish.read(json.string("wish")));
-            case "events" -> new Events(from, TextJson.readRuns(json.require("events")));
+            case "events" -> new Events(from, EventRun.read(DocumentKind.TEXT, json.require("events")));
             case "presence" -> new Presence(from, EphemeralJson.readState(json.require("state")));
             default -> throw new ProtocolException("a message of type " + type);
         };

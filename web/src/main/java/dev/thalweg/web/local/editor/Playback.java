@@ -108,7 +108,7 @@ final class Playback {
         TextPlayer entered = enter(played);
         CodeMirror shows = screen;
         if (shows != null) {
-            shows.change(entered.moveTo(Math.min(events, entered.length())), false);
+            shows.change(entered.moveTo(Math.min(events, entered.length())));
             shows.measure();
             describe(entered, shows);
         }
@@ -120,7 +120,7 @@ final class Playback {
         int[] written = new int[2];
         int at = 0;
         for (Authorship each : entered.blame(0, entered.textLength())) {
-            String side = RemoteCaret.side(each.first().agent());
+            String side = Agents.side(each.first().agent());
             ranges.add(new int[] {at, at + each.length()});
             classes.add("by-" + side);
             written[side.equals("a") ? 0 : 1] += each.length();

@@ -4,12 +4,12 @@ import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.Authorship;
 import dev.thalweg.eventgraph.EventId;
-import dev.thalweg.eventgraph.TextChange;
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextHistory;
 import dev.thalweg.eventgraph.TextJson;
-import dev.thalweg.eventgraph.TextUndoManager;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -17,6 +17,8 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.sync.LocalReplica;
+import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.TextEdit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A user's replica of a text: it applies edits, stores them and exchanges events with all other replicas. */
+/** A user's replica of a text: it stores the edits of its editor and exchanges events with all other replicas. */
 /*
  * Events are stored before they are sent. Each page edits under a new agent. The "own" events of a replica are those
  * of all its agents, numbered in the order in which they were made.
@@ -35,13 +37,12 @@ import org.jspecify.annotations.Nullable;
  * events that another replica never received, for example because they came from the service, it requests them.
  */
 final class TextReplica {
-    private static final double STEP_PAUSE = 800;
     private static final double ACKNOWLEDGE_AFTER = 120;
     private static final double SAVE_STATE_AFTER = 1_000;
 
     private final TextDocument document;
     private final TextHistory history;
-    private final TextUndoManager undo;
+    private final RichText text;
     private final ReplicaStorage storage;
     private final Timers timers;
     private final Transport transport;
@@ -56,7 +57,6 @@ final class TextReplica {
     private final LocalReplica replica;
     /* The own events that were stored last, and can now be sent. */
     private JsonArray stored = JsonArray.of();
-    private double lastEdit = Double.NEGATIVE_INFINITY;
     private @Nullable Subscription acknowledgement;
     private @Nullable Subscription sharingState;
     /* A version vector of another replica with more events than this one. */
@@ -81,9 +81,6 @@ final class TextReplica {
 
     /** Displays a replica. */
     interface View {
-        /** The text changed because of remote events or, if {@code own} is true, because of undo or redo. */
-        void changed(TextChange change, boolean own);
-
         /** A range is pending until another replica has all own events before the number {@code behind}. */
         void pending(int from, int to, int behind);
 
@@ -115,8 +112,8 @@ final class TextReplica {
         this.transport = transport;
         this.view = view;
         history = new TextHistory(document);
-        undo = new TextUndoManager(history);
-        carets = new Carets(history, timers, transport, this::notifyChanged);
+        text = new RichText(history);
+        carets = new Carets(document.agent(), timers, transport, this::notifyChanged);
         shared = sharingState.shared();
         online = sharingState.online();
         numberOwnEvents();
@@ -143,8 +140,12 @@ final class TextReplica {
         return document.versionVector().getOrDefault(agent(), 0);
     }
 
-    /** Stores events that are not stored yet, and starts synchronizing if the replica is online. */
+    /**
+     * Stores events that are not stored yet, and starts synchronizing if the replica is online. Connect the editor
+     * first, so that it shows an edit before the view marks it as pending.
+     */
     void start() {
+        var unused = text.collaborative().subscribe(this::changed);
         replica.changed();
         if (online) {
             join();
@@ -155,8 +156,13 @@ final class TextReplica {
         return document.agent();
     }
 
+    /** Returns the document for reading. Edits and merges go through {@link #text}. */
     TextDocument document() {
         return document;
+    }
+
+    RichText text() {
+        return text;
     }
 
     TextHistory history() {
@@ -227,58 +233,25 @@ final class TextReplica {
         return replica.isStored();
     }
 
-    /**
-     * Applies a part of a user's edit.
-     *
-     * @throws IllegalArgumentException if the range is outside of the text or splits a surrogate pair
-     */
-    void edit(int position, int removed, String inserted) {
-        double now = timers.now();
-        if (now - lastEdit > STEP_PAUSE) {
-            undo.stopCapturing();
-        }
-        lastEdit = now;
-        document.delete(position, removed);
-        document.insert(position, inserted);
-        if (!inserted.isEmpty()) {
-            view.pending(position, position + inserted.length(), own());
-        }
-    }
-
-    boolean canUndo() {
-        return undo.canUndo();
-    }
-
-    boolean canRedo() {
-        return undo.canRedo();
-    }
-
-    /** Undoes or redoes the last step of this user. */
-    void revert(boolean again) {
-        TextChange change = again ? undo.redo() : undo.undo();
-        if (change.isEmpty()) {
+    private void changed(CollaborativeText.Changed change) {
+        if (!change.local()) {
+            // The editor may have delayed the merge.
+            merged();
             return;
         }
-        lastEdit = Double.NEGATIVE_INFINITY;
-        view.changed(change, true);
         int at = 0;
-        for (TextChange.Edit edit : change.edits()) {
+        for (TextEdit edit : change.edits()) {
             switch (edit) {
-                case TextChange.Edit.Retain retain -> at += retain.length();
-                case TextChange.Edit.Insert insert -> {
+                case TextEdit.Retain retain -> at += retain.length();
+                case TextEdit.Insert insert -> {
                     view.pending(at, at + insert.text().length(), own());
                     at += insert.text().length();
                 }
-                case TextChange.Edit.Delete delete -> {}
+                case TextEdit.Delete delete -> {}
             }
         }
-        edited();
-    }
-
-    /** Completes a user's edit, so that it is stored and sent. */
-    void edited() {
         replica.changed();
-        notifyChanged();
+        view.stateChanged();
     }
 
     /** Notifies the view that carets or other values changed. */
@@ -349,14 +322,9 @@ final class TextReplica {
         }
     }
 
-    /** Ends the current undo step, because the user moved the caret. */
-    void pause() {
-        undo.stopCapturing();
-    }
-
-    /** Sets the user's selection. */
-    void select(int from, int to) {
-        carets.select(from, to, online);
+    /** Sets the user's selection, in the form that the editor's binding gives it. */
+    void select(JsonValue selection) {
+        carets.select(selection, online);
     }
 
     /** Returns the number of other replicas that are online, or 0 if this one is offline. */
@@ -364,18 +332,18 @@ final class TextReplica {
         return online ? carets.others() : 0;
     }
 
-    /** Returns the carets of other users, or an empty list if this replica is offline. */
-    List<RemoteCaret> remoteCarets() {
-        return online ? carets.remoteCarets() : List.of();
+    /** Returns the selections of other users by agent, or none if this replica is offline. */
+    Map<String, JsonValue> selections() {
+        return online ? carets.selections() : Map.of();
     }
 
     /** Processes a message of another replica. Offline, messages are ignored. */
-    void receive(String text) {
+    void receive(String json) {
         if (!online) {
             return;
         }
         try {
-            Message message = Message.read(text);
+            Message message = Message.read(json);
             if (!message.from().equals(agent())) {
                 transport.peerSeen(message.from());
                 take(message);
@@ -388,7 +356,10 @@ final class TextReplica {
     private void take(Message message) throws ProtocolException {
         switch (message) {
             case Message.Has has -> take(has);
-            case Message.Events events -> merged(document.merge(events.runs()).change());
+            case Message.Events events -> {
+                var unused = text.merge(text.read(events.runs()));
+                merged();
+            }
             case Message.Presence told -> {
                 if (carets.merge(told.state())) {
                     notifyChanged();
@@ -402,9 +373,9 @@ final class TextReplica {
         for (byte[] each : online ? events : List.<byte[]>of()) {
             int before = document.graph().size();
             try {
-                TextChange change = document.merge(each).change();
+                var unused = text.merge(each);
                 if (document.graph().size() > before) {
-                    merged(change);
+                    merged();
                 }
             } catch (ProtocolException e) {
                 view.failed("Part of a closed tab's edits cannot be read: " + e.getMessage());
@@ -412,15 +383,8 @@ final class TextReplica {
         }
     }
 
-    /**
-     * Processes remote events that were merged into the document.
-     *
-     * @param change the resulting change of the text
-     */
-    void merged(TextChange change) {
-        if (!change.isEmpty()) {
-            view.changed(change, false);
-        }
+    /** Stores and acknowledges remote events that were merged into the document. */
+    void merged() {
         replica.changed();
         acknowledge();
         notifyChanged();

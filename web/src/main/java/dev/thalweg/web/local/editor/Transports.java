@@ -2,7 +2,7 @@ package dev.thalweg.web.local.editor;
 
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.eventgraph.TextChange;
+import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.sync.SyncSession;
 import dev.thalweg.web.local.Service;
@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The transports of a replica: a channel to others in this browser, and the service to those elsewhere. */
-final class Transports implements TextReplica.Transport, SyncSession.Listener<TextChange> {
+final class Transports implements TextReplica.Transport, SyncSession.Listener<RichChange> {
     private final BrowserChannel channel;
     private final Runnable stateChanged;
     private final Consumer<String> peerSeen;
     private @Nullable TextReplica replica;
-    private @Nullable SyncLink<TextChange> service;
+    private @Nullable SyncLink<RichChange> service;
     private Reach reach = Reach.BROWSER;
 
     /** Where the text is shared. */
@@ -88,7 +88,7 @@ final class Transports implements TextReplica.Transport, SyncSession.Listener<Te
         if (mine == null || service != null) {
             return;
         }
-        SyncLink<TextChange> made = Service.link(name, mine.document(), mine.presence(),
+        SyncLink<RichChange> made = Service.link(name, mine.text(), mine.presence(),
                 failure -> reach(failure.retryable() ? Reach.AWAY : Reach.NOBODY), this);
         made.session().pushUpTo(mine::stored);
         service = made;
@@ -133,9 +133,9 @@ final class Transports implements TextReplica.Transport, SyncSession.Listener<Te
     }
 
     @Override
-    public void changed(TextChange change) {
+    public void changed(RichChange change) {
         if (replica != null) {
-            replica.merged(change);
+            replica.merged();
         }
     }
 
@@ -149,7 +149,7 @@ final class Transports implements TextReplica.Transport, SyncSession.Listener<Te
     @Override
     public void synced() {
         TextReplica mine = replica;
-        SyncLink<TextChange> there = service;
+        SyncLink<RichChange> there = service;
         if (mine != null && there != null) {
             mine.sharedWith(agent -> there.session().acknowledgedEvents(agent));
         }

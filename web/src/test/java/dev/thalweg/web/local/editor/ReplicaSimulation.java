@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralLimits;
-import dev.thalweg.eventgraph.TextChange;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -78,12 +77,6 @@ final class ReplicaSimulation {
         } catch (ProtocolException e) {
             throw new AssertionError(e);
         }
-        peer.shown = document.text();
-        SyncClient<TextChange> client = new SyncClient<>(document, hub, SyncLimits.DEFAULT, change -> {
-            peer.replica.merged(change);
-        });
-        client.pushUpTo(() -> peer.replica.stored());
-        peer.client = client;
         peer.replica = new TextReplica(document, document.graph().size(), stored.sharingState(), storage,
                 clock.of(peer),
                 new TextReplica.Transport() {
@@ -107,6 +100,9 @@ final class ReplicaSimulation {
                     @Override
                     public void stored() {}
                 }, peer);
+        peer.client = new SyncClient<>(peer.replica.text(), hub, SyncLimits.DEFAULT, change -> peer.replica.merged());
+        peer.client.pushUpTo(() -> peer.replica.stored());
+        peer.bind();
         desks.add(peer);
         peer.replica.start();
     }

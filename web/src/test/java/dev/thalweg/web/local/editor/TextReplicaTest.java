@@ -3,15 +3,21 @@ package dev.thalweg.web.local.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.eventgraph.TextChange;
+import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.sync.SyncClient;
+import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.TextUndo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +56,7 @@ class TextReplicaTest {
         assertThat(a.replica.own() - a.replica.shared()).isEqualTo(4);
         assertThat(b.replica.own() - b.replica.shared()).as("nobody hears B").isEqualTo(4);
         assertThat(a.replica.countMissingIn(b.replica)).isEqualTo(4);
-        assertThat(a.replica.remoteCarets()).isEmpty();
+        assertThat(a.replica.selections()).isEmpty();
         a.replica.setOnline(true);
         world.settle();
         world.alike("the low ford dry");
@@ -122,44 +128,55 @@ class TextReplicaTest {
         world.settle();
         b.type(4, "-race");
         world.settle();
-        a.replica.revert(false);
+        a.revert(false);
         world.settle();
         world.alike("-race");
-        assertThat(b.replica.canUndo()).isTrue();
-        a.replica.revert(true);
+        assertThat(b.undo.canUndo()).isTrue();
+        a.revert(true);
         world.settle();
         world.alike("mill-race");
-        world.clock.pass(1_000);
         a.type(9, "s");
-        a.replica.revert(false);
+        a.revert(false);
         world.settle();
         world.alike("mill-race");
     }
 
     @Test
-    void caretsFollowTheText() {
+    void selectionsReachOtherReplicas() {
         TestReplica a = world.peer("a-1");
         TestReplica b = world.peer("b-1");
-        a.type(0, "mill race");
+        a.replica.select(JsonValue.of(5));
         world.settle();
-        a.replica.select(5, 9);
-        world.settle();
-        assertThat(b.replica.remoteCarets()).containsExactly(new RemoteCaret("a-1", 5, 9));
-        b.type(0, "old ");
-        assertThat(b.replica.remoteCarets()).containsExactly(new RemoteCaret("a-1", 9, 13));
-        world.settle();
+        assertThat(b.replica.selections()).containsExactly(Map.entry("a-1", JsonValue.of(5)));
         assertThat(b.replica.others()).isOne();
         a.replica.leave();
         world.settle();
-        assertThat(b.replica.remoteCarets()).isEmpty();
+        assertThat(b.replica.selections()).isEmpty();
         assertThat(b.replica.others()).isZero();
+    }
+
+    @Test
+    void eventsThatAnEditorDelaysAreStoredAndAcknowledged() {
+        TestReplica a = world.peer("a-1");
+        TestReplica b = world.peer("b-1");
+        world.settle();
+        Subscription hold = b.replica.text().collaborative().holdRemote();
+        a.type(0, "mill");
+        world.settle();
+        assertThat(b.shown).isEmpty();
+        assertThat(a.replica.shared()).isZero();
+        hold.cancel();
+        world.settle();
+        world.alike("mill");
+        assertThat(b.replica.stored()).isEqualTo(4);
+        assertThat(a.replica.shared()).isEqualTo(4);
     }
 
     @Test
     void caretsExpire() {
         TestReplica a = world.peer("a-1");
         TestReplica b = world.peer("b-1");
-        a.replica.select(0, 0);
+        a.replica.select(JsonValue.of(0));
         world.settle();
         assertThat(b.replica.others()).isOne();
         world.close(a);
@@ -256,7 +273,7 @@ class TextReplicaTest {
                     case 0 -> peer.replica.setOnline(!peer.replica.isOnline());
                     case 1 -> all.settle();
                     case 2 -> all.slow = random.nextBoolean();
-                    case 3 -> peer.replica.revert(random.nextBoolean());
+                    case 3 -> peer.revert(random.nextBoolean());
                     case 4 -> {
                         all.close(peer);
                         desks.set(desks.indexOf(peer), all.peer(peer.agent));
@@ -348,7 +365,8 @@ class TextReplicaTest {
         int moves;
         final String browser;
         TextReplica replica;
-        SyncClient<TextChange> client;
+        SyncClient<RichChange> client;
+        TextUndo undo;
 
         TestReplica(String agent, String browser) {
             this.agent = agent;
@@ -380,18 +398,38 @@ class TextReplicaTest {
             int from = random.nextInt(shown.length() + 1);
             int removed = random.nextInt(Math.min(4, shown.length() - from) + 1);
             replace(from, removed, "abcdefgh".substring(random.nextInt(8)));
-            replica.select(from, from);
+            replica.select(JsonValue.of(from));
         }
 
         private void replace(int position, int removed, String text) {
-            replica.edit(position, removed, text);
-            shown = shown.substring(0, position) + text + shown.substring(position + removed);
-            replica.edited();
+            replica.text().collaborative().apply(List.of(new TextEdit.Retain(position), new TextEdit.Delete(removed),
+                    new TextEdit.Insert(text)), this);
         }
 
-        @Override
-        public void changed(TextChange change, boolean own) {
-            shown = change.applyTo(shown);
+        boolean revert(boolean again) {
+            return again ? undo.redo() : undo.undo();
+        }
+
+        /* Does what the binding of an editor does. */
+        void bind() {
+            CollaborativeText text = replica.text().collaborative();
+            shown = replica.document().text();
+            undo = text.undoManager(List.of(this));
+            var unused = text.subscribe(change -> {
+                StringBuilder edited = new StringBuilder(shown);
+                int at = 0;
+                for (TextEdit edit : change.edits()) {
+                    switch (edit) {
+                        case TextEdit.Retain retain -> at += retain.length();
+                        case TextEdit.Delete delete -> edited.delete(at, at + delete.length());
+                        case TextEdit.Insert insert -> {
+                            edited.insert(at, insert.text());
+                            at += insert.text().length();
+                        }
+                    }
+                }
+                shown = edited.toString();
+            });
         }
 
         @Override
@@ -407,9 +445,6 @@ class TextReplicaTest {
         @Override
         public void moved() {
             moves++;
-            for (RemoteCaret caret : replica.remoteCarets()) {
-                assertThat(caret.head()).isBetween(0, replica.document().length());
-            }
         }
 
         @Override
