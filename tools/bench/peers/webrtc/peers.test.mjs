@@ -113,13 +113,13 @@ done("the centre of the star vanishes");
 const editors = await Promise.all([near, far].map((browser) => openPage(browser, "/manual")));
 const shown = (text) => eventually(async () => {
     for (const editor of editors) {
-        assert.equal(await editor.inputValue("textarea"), text);
+        assert.equal(await editor.textContent("pre"), text);
     }
 });
 // A click waits until the document is open.
-await Promise.all(editors.map((editor) => editor.click("textarea")));
-await editors[0].locator("textarea").pressSequentially("One");
-await shown("One");
+await Promise.all(editors.map((editor) => editor.click("input")));
+await editors[0].locator("input").pressSequentially("One\n");
+await shown("One\n");
 await eventually(async () => {
     for (const editor of editors) {
         assert.match(await editor.textContent("output"), /1 direct/);
@@ -141,9 +141,8 @@ assert.deepEqual(await each(peers, () => [window.star.session.state, window.star
     peers.map(() => ["online", false, false]));
 done("the relay stops");
 
-await editors[1].locator("textarea").press("Control+End");
-await editors[1].locator("textarea").pressSequentially(" two");
-await shown("One two");
+await editors[1].locator("input").pressSequentially("Two\n");
+await shown("One\nTwo\n");
 done("the page of the manual continues without the service");
 
 await Promise.all([near.close(), far.close()]);

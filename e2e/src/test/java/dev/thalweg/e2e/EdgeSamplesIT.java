@@ -43,22 +43,31 @@ class EdgeSamplesIT {
             Page bob = browser.visit(service.url(), new Browser.NewContextOptions().setViewportSize(390, 600));
             assertThat(ada.getByRole(AriaRole.STATUS)).hasText("online, 2 here");
             ada.getByLabel("Minutes").pressSequentially("Ada 😀 ");
-            assertThat(bob.getByLabel("Minutes")).hasValue("Ada 😀 ");
+            shows(bob, "Ada 😀 ");
             bob.getByLabel("Minutes").press("End");
             bob.getByLabel("Minutes").pressSequentially("Bob");
-            assertThat(ada.getByLabel("Minutes")).hasValue("Ada 😀 Bob");
+            shows(ada, "Ada 😀 Bob");
 
             SharedDocument<RichText> minutes = SyncApiContract.get(java.openText("minutes"));
             minutes.edit(text -> text.insert(0, "Java "));
-            assertThat(ada.getByLabel("Minutes")).hasValue("Java Ada 😀 Bob");
+            shows(ada, "Java Ada 😀 Bob");
             // Her caret has stayed behind her own text.
             ada.keyboard().type("and ");
-            assertThat(bob.getByLabel("Minutes")).hasValue("Java Ada 😀 and Bob");
+            shows(bob, "Java Ada 😀 and Bob");
             SyncApiContract.awaitText(minutes, "Java Ada 😀 and Bob");
             ada.screenshot(new Page.ScreenshotOptions()
                     .setPath(TestBrowser.output().resolve("screenshots").resolve(sample + ".png")));
             bob.navigate("about:blank");
             assertThat(ada.getByRole(AriaRole.STATUS)).hasText("online, 1 here");
         }
+    }
+
+    private static void shows(Page page, String text) {
+        page.waitForFunction("""
+                text => {
+                  const copy = document.querySelector("[aria-label=Minutes]").cloneNode(true);
+                  copy.querySelectorAll(".thalweg-caret").forEach((caret) => caret.remove());
+                  return copy.textContent === text;
+                }""", text);
     }
 }
