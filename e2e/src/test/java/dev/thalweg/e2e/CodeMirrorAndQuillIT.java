@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("interop")
 class CodeMirrorAndQuillIT {
-    private static final int SEEDS = Integer.getInteger("thalweg.cases", 5);
+    private static final int SEEDS = Integer.getInteger("thalweg.editors.seeds", 5);
     private static final String NAME = "<img src=x onerror=alert(1)>";
     private static final Map<String, StaticServer> HOSTS = new HashMap<>();
 
