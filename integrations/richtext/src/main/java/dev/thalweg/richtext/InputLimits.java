@@ -6,11 +6,11 @@ enum InputLimits {
     /** For what is stored already. */
     NONE;
 
-    static final int MAX_LENGTH = 1_000_000;
-    static final int MAX_BLOCKS = 100_000;
+    private static final int MAX_LENGTH = 1_000_000;
+    private static final int MAX_BLOCKS = 100_000;
     static final int MAX_ELEMENT_DEPTH = 256;
     /** Links are repeated for each run of text, and containers for each block. */
-    static final int MAX_EXPANDED_LENGTH = 16_000_000;
+    private static final int MAX_EXPANDED_LENGTH = 16_000_000;
 
     /** Checks the length, and returns the input without a byte order mark and with {@code \n} between lines. */
     String clean(String input) {
@@ -19,7 +19,7 @@ enum InputLimits {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    void checkBlocks(int count) {
+    void checkBlocks(long count) {
         check(count, MAX_BLOCKS, "blocks");
     }
 

@@ -21,14 +21,17 @@ import org.commonmark.renderer.html.HtmlRenderer;
 /** Converts Markdown to HTML for {@link HtmlReader}, which thereby also reads the HTML that Markdown may contain. */
 final class MarkdownReader implements NodeRenderer {
     /* One tilde is common in prose, as in "~5 to ~7". */
-    static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),
+    static final List<Extension> EXTENSIONS = List.of(TablesExtension.builder().maxCells(Integer.MAX_VALUE).build(),
             StrikethroughExtension.builder().requireTwoTildes(true).build());
 
-    private static final Parser LIMITED = parser(InputLimits.MAX_BLOCKS);
-    private static final Parser UNLIMITED = parser(Integer.MAX_VALUE);
+    /* It reads deeper levels as text. These bounds are above those for which the input is refused. */
+    private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS)
+            .maxOpenBlockParsers(2 * Schema.MAX_DEPTH).maxInlineNesting(InputLimits.MAX_ELEMENT_DEPTH + 1).build();
     private static final HtmlRenderer RENDERER = HtmlRenderer.builder().extensions(EXTENSIONS).softbreak(" ")
             .nodeRendererFactory(MarkdownReader::new).build();
 
+    private static final Pattern DELIMITER_ROW = Pattern.compile("[-|:>\\s]++");
+    private static final Pattern DELIMITER = Pattern.compile("-++");
     private static final Pattern TAG = Pattern.compile("\\s*+(?:<!--|</?([a-z][a-z0-9]*+)(?![\\w:-]))");
     private static final Set<String> INLINE_TAGS = Set.of("a", "b", "br", "code", "del", "em", "i", "img", "ins", "kbd",
             "mark", "s", "small", "span", "strike", "strong", "sub", "sup", "u");
@@ -42,17 +45,26 @@ final class MarkdownReader implements NodeRenderer {
         this.context = context;
     }
 
-    /* The parser reads deeper levels as text. These bounds are above those for which the input is refused. */
-    private static Parser parser(int maxCells) {
-        return Parser.builder()
-                .extensions(List.of(TablesExtension.builder().maxCells(maxCells).build(), EXTENSIONS.getLast()))
-                .maxOpenBlockParsers(2 * Schema.MAX_DEPTH).maxInlineNesting(InputLimits.MAX_ELEMENT_DEPTH + 1).build();
+    /* The parser pads short rows with empty cells, and its own limit applies to each table alone. */
+    private static void checkCells(String markdown, InputLimits limits) {
+        long cells = 0;
+        long columns = 0;
+        for (String line : markdown.split("\n", -1)) {
+            if (line.chars().allMatch(character -> character == ' ' || character == '\t')) {
+                columns = 0;
+            } else if (line.contains("|") && DELIMITER_ROW.matcher(line).matches()) {
+                columns = Math.max(columns, DELIMITER.matcher(line).results().count());
+            }
+            cells += columns;
+            limits.checkBlocks(cells);
+        }
     }
 
     static String toHtml(String markdown, InputLimits limits) {
+        checkCells(markdown, limits);
         StringBuilder html = new StringBuilder();
         // A link by reference repeats its URL, so the result can be far longer than the input.
-        RENDERER.render((limits == InputLimits.NONE ? UNLIMITED : LIMITED).parse(markdown), new Appendable() {
+        RENDERER.render(PARSER.parse(markdown), new Appendable() {
             @Override
             public Appendable append(CharSequence text) {
                 return append(text, 0, text.length());

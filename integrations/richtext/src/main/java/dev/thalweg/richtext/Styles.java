@@ -27,6 +27,8 @@ final class Styles {
                 }
             }
         }
+        // Such a rule may apply only to some media, and text must not be lost for that.
+        classes.values().forEach(style -> style.remove("display"));
     }
 
     /** Returns the properties that are set on an element itself, in lower case. */

@@ -143,7 +143,8 @@ class FormatsTest {
     @Test
     void htmlThatIsIndentedOrIncomplete() {
         assertThat(RichTexts.toHtml(html("""
-                <section>
+                <style>@media print { .a {color: red} .wide {display: none} }</style>
+                <section class=wide>
                   <H2> Plan </H2>
                   Take <b>boots</b>
                   and <i>tea</i>, <a href=https://example.org/>book</a>
@@ -214,6 +215,8 @@ class FormatsTest {
         assertRefused(() -> RichTexts.setMarkdown(text, "a".repeat(1_000_001)),
                 "1000001 characters, and the limit is 1000000");
         assertRefused(() -> RichTexts.setHtml(text, "<hr>".repeat(100_001)), "blocks, and the limit is 100000");
+        String sparse = "|a".repeat(300) + "\n" + "|-".repeat(300) + "\n" + "b\n".repeat(300) + "\n";
+        assertRefused(() -> RichTexts.setMarkdown(text, sparse.repeat(400)), "blocks, and the limit is 100000");
         assertRefused(() -> RichTexts.setMarkdown(text, ">".repeat(65) + " a"), "65 levels of containers");
         assertRefused(() -> RichTexts.setMarkdown(text, "> - ".repeat(5_000) + "a"), "the limit is 64");
         assertRefused(() -> RichTexts.setHtml(text, "<div>".repeat(5_000)), "257 levels of elements");
