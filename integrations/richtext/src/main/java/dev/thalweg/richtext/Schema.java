@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The standard schema of docs/specifications/rich-text.md. */
@@ -110,18 +112,31 @@ final class Schema {
         return marker.build();
     }
 
-    /** Returns the known and valid marks among the attributes of characters. */
+    /** Returns the type of the mark with a key, which has a suffix if an editor lets such marks overlap. */
+    static String markType(String key) {
+        int colon = key.indexOf(':');
+        return colon < 0 ? key : key.substring(0, colon);
+    }
+
+    /** Returns the known and valid marks among the attributes of characters. Of one type, the last key counts. */
     static JsonObject marks(JsonObject attributes) {
-        JsonObject marks = JsonObject.EMPTY;
-        for (String name : MARKS) {
-            JsonValue value = attributes.get(name);
-            if (name.equals("link")) {
-                JsonObject link = attributes(name, Attributes.object(attributes, name), "");
-                marks = link.has("href") ? marks.with(name, link) : marks;
+        if (attributes.size() == 0) {
+            return attributes;
+        }
+        Map<String, JsonValue> byType = new HashMap<>();
+        for (String key : IntStream.range(0, attributes.size()).mapToObj(attributes::name).sorted().toList()) {
+            JsonValue value = attributes.get(key);
+            if (markType(key).equals("link")) {
+                JsonObject link = attributes("link", Attributes.object(attributes, key), "");
+                if (link.has("href")) {
+                    byType.put("link", link);
+                }
             } else if (Attributes.TRUE.equals(value) || value instanceof JsonObject) {
-                marks = marks.with(name, Attributes.TRUE);
+                byType.put(markType(key), Attributes.TRUE);
             }
         }
-        return marks;
+        JsonObject.Builder marks = JsonObject.builder();
+        MARKS.forEach(type -> marks.putIfPresent(type, byType.get(type)));
+        return marks.build();
     }
 }

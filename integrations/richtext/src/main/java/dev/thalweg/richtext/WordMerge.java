@@ -88,8 +88,10 @@ final class WordMerge {
 
     private void keep(Unit before, Unit after) {
         Unit unit = stored.get(next);
-        JsonObject attributes = Attributes.merge(before.run().attributes(), after.run().attributes(),
-                unit.run().attributes());
+        JsonObject changes = Attributes.difference(before.run().attributes(), after.run().attributes());
+        JsonObject attributes = changes.size() == 0 ? unit.run().attributes()
+                : Attributes.merge(before.run().attributes(), after.run().attributes(), Attributes.filter(
+                        unit.run().attributes(), key -> changes.has(key) || !changes.has(Schema.markType(key))));
         if (unit.isStart()) {
             start(new Draft(unit.block(), attributes, paths.of(before.block(), after.block(), unit.block())));
         } else {
@@ -150,7 +152,7 @@ final class WordMerge {
 
     private void insert(List<Unit> units, JsonObject surrounding) {
         endMention();
-        JsonObject inherited = Attributes.filter(surrounding, name -> !format.expresses(name));
+        JsonObject inherited = Attributes.filter(surrounding, name -> !format.expresses(Schema.markType(name)));
         JsonObject link = Attributes.object(surrounding, "link");
         for (Unit unit : units) {
             if (unit.isStart()) {

@@ -26,6 +26,7 @@ class ClientTest {
     private static <T> void reviseWhileTyping(InMemoryService service, SharedDocument<T> backend, SharedDocument<T> user,
             Function<T, CollaborativeText> text) throws Exception {
         backend.edit(root -> RichTexts.setMarkdown(text.apply(root), "Version 0\n\nNotes:"));
+        backend.synced().get(1, MINUTES);
         service.settled().get(1, MINUTES);
         CompletableFuture<Void> typing = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 20; i++) {
@@ -39,6 +40,7 @@ class ClientTest {
             backend.edit(root -> RichTexts.setMarkdown(text.apply(root), original, revised));
         }
         typing.get(1, MINUTES);
+        CompletableFuture.allOf(backend.synced(), user.synced()).get(1, MINUTES);
         service.settled().get(1, MINUTES);
         for (SharedDocument<T> document : List.of(backend, user)) {
             String plain = document.read(root -> RichTexts.toPlainText(text.apply(root)));

@@ -15,7 +15,8 @@ final class RandomDocuments {
             "🌳", "\u2028", "*", "_", "`", "#", "-", "+", "1.", "|", "\\", "<b>", "&amp;", "~~", "[", "](", "!", "\"",
             "\t", "\u00A0", ">", "=", "```");
     private static final List<String> MARKS = List.of("{}", "{}", "{}", "{}", "{}", "{'bold':true}", "{'italic':true}",
-            "{'bold':true,'italic':true}", "{'strike':true}", "{'code':true}", "{'underline':true}", "{'tint':'red'}",
+            "{'bold':true,'italic':true}", "{'strike':true}", "{'bold:1':true}",
+            "{'code':true}", "{'underline':true}", "{'tint':'red'}",
             "{'link':{'href':'/a b(','target':'_top'}}", "{'link':{'href':'/c','title':'x|y'},'code':true}");
     private static final List<String> EMBEDS = List.of("{'$embed':'mention','$.id':'u1','$.label':'Ada L'}",
             "{'$embed':'image','$.src':'/i.png','$.alt':'a *b'}", "{'$embed':'formula'}");

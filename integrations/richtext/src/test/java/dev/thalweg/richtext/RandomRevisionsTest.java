@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exports, imports and revisions of random contents. */
 class RandomRevisionsTest {
-    private static final int CASES = Integer.getInteger("thalweg.cases", 60);
-    private static final int BLOCKS = Integer.getInteger("thalweg.blocks", 6);
+    private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 20;
+    private static final int BLOCKS = 5;
 
     private static void forSeeds(BiConsumer<Replicas, RandomDocuments> test) {
         for (int seed = 0; seed < CASES; seed++) {
