@@ -23,6 +23,7 @@ const sidebar = [
     page("ProseMirror", "editors/prosemirror"),
     page("CodeMirror", "editors/codemirror"),
     page("Quill", "editors/quill"),
+    page("Rich text in Java", "editors/java"),
     page("Records and JSON in Java", "values"),
     page("Test without a server", "testing"),
     page("Glossary", "glossary"),
