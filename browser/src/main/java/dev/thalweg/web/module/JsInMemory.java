@@ -91,12 +91,11 @@ public final class JsInMemory {
 
     /*
      * Returns a promise of the service's MemoryPort. A bundle does not have the file, but thalweg/testing registers its
-     * function. The build replaces dynamicImport by the operator `import`, which TeaVM cannot parse. decodeURI hides the
-     * name from esbuild, which would add the file to every bundle.
+     * function. The build replaces dynamicImport by the operator `import`, which TeaVM cannot parse.
      */
     @JSBody(params = {"file", "scheduler"}, script = """
             var registered = globalThis[Symbol.for('thalweg.inMemory')];
-            return (registered ? Promise.resolve(registered) : dynamicImport(decodeURI(file))).then(
+            return (registered ? Promise.resolve(registered) : dynamicImport(file)).then(
               function(module) { return module.startService(scheduler); },
               function(error) {
                 var message = 'the in-memory service cannot be loaded; in a bundle, add import "thalweg/testing": ';

@@ -15,8 +15,10 @@ final class ImportHook {
 
     /** Returns the changed module, or the same if it has neither. */
     static String call(String compiled) {
-        // The comments keep bundlers for browsers from looking for the module.
-        String module = compiled.replace("dynamicImport(", "import(/* @vite-ignore */ /* webpackIgnore: true */ ");
+        // Bundlers for browsers must not include the module. Vite and webpack obey the comments, but esbuild follows
+        // every name that is a literal.
+        String module = compiled.replace("dynamicImport(",
+                "(name=>import(/* @vite-ignore */ /* webpackIgnore: true */ name))(");
         Matcher export = EXPORT.matcher(module);
         return export.find()
                 ? module.substring(0, export.end(1)) + module.substring(export.end()) + "\n" + export.group(2) + "();\n"
