@@ -919,6 +919,9 @@
       <!-- The documentation site, the browser programs that only tests use, and their tests; "mvn verify" runs all
            others. -->
       <id>interop</id>
+      <modules>
+        <module>samples/board</module>
+      </modules>
       <properties>
         <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes,game</thalweg.web.groups>
         <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
@@ -937,6 +940,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For the script of the sample, which is a project of its own so that users can copy it. -->
+      <id>board</id>
+      <modules>
+        <module>samples/board</module>
+      </modules>
     </profile>
     <profile>
       <!-- Maven runs on a JDK that can compile Thalweg. One warm compiler for all modules takes a third less time. -->

@@ -199,6 +199,22 @@
         <thalweg.it.groups>interop | conformance | processes</thalweg.it.groups>
         <thalweg.it.excluded/>
       </properties>
+      <dependencies>
+        <dependency>
+          <!-- Only for the build order: BoardSampleIT runs its jar. -->
+          <groupId>org.example</groupId>
+          <artifactId>board</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

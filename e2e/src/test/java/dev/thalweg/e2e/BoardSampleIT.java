@@ -1,0 +1,367 @@
+package dev.thalweg.e2e;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.FilePayload;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The board with three users: its owner and an editor on laptops, and a guest on a phone. With
+ * {@code -Dthalweg.board=FOLDER}, it tests a copy of the sample.
+ */
+@Tag("interop")
+class BoardSampleIT {
+    private static final String PASSWORD = "only for this test";
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    private String address;
+    private String board;
+    private Page owner;
+    private Page editor;
+    private Page guest;
+
+    @Test
+    void threeUsersShareABoard(@TempDir Path data) throws Exception {
+        String copy = System.getProperty("thalweg.board");
+        Path folder = copy == null ? Samples.install("samples/board") : Path.of(copy);
+        ProcessCommand run = ProcessCommand.of(folder.resolve("run").toString(), "--board.data=" + data,
+                "--server.port=" + ChildProcess.freePort(), "--thalweg.embedded.port=" + ChildProcess.freePort())
+                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                .limit(Duration.ofMinutes(2));
+        browser.expect("40[0139] .* at .*/(api|thalweg|deltas|repos|documents)/");
+        browser.expect("net::ERR_|WebSocket|status of 50[03] "); // The backend is stopped.
+        try (ChildProcess sample = run.start()) {
+            address = sample.awaitLine("Open ");
+            assertThat(Files.readString(folder.resolve("dist/main.js")).contains("doc_insert"))
+                    .as("the bundle has the module of local-first documents, which it does not use").isFalse();
+            logInAndShare();
+            dragAndUndo();
+            describeAndAttach();
+            useTheBackend();
+            // The service worker must have the page before the network goes away.
+            editor.evaluate("navigator.serviceWorker.ready.then(() => true)");
+            sample.terminate();
+        }
+        editOffline();
+        try (ChildProcess sample = run.start()) {
+            sample.awaitLine("Open ");
+            receiveOfflineEdits();
+            changeAccess();
+        }
+    }
+
+    private void logInAndShare() throws IOException {
+        owner = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1280, 640));
+        submitLogin(owner, "owner", "Log in");
+        assertThat(owner.getByRole(AriaRole.ALERT)).hasText("Wrong name or password.");
+        check(owner, "login");
+        submitLogin(owner, "owner", "Create account");
+        editor = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1280, 640));
+        submitLogin(editor, "editor", "Create account");
+        guest = browser.visit(address,
+                new Browser.NewContextOptions().setViewportSize(390, 760).setIsMobile(true).setHasTouch(true));
+        submitLogin(guest, "guest", "Create account");
+        assertThat(editor.getByText("Your boards")).isVisible();
+        assertThat(guest.getByText("Your boards")).isVisible();
+
+        enter(owner.getByLabel("New board"), "Spring release");
+        for (String title : List.of("Write the release notes", "Test on phones", "Use a <dialog> for cards")) {
+            addCard(owner, "To do", title);
+        }
+        board = owner.url().substring(owner.url().indexOf("#/") + 2);
+        button(owner, "Share").click();
+        enter(owner.getByLabel("Name of the user"), "nobody");
+        assertThat(owner.getByRole(AriaRole.ALERT)).hasText("There is no user nobody.");
+        share("editor", "editor");
+        share("guest", "viewer");
+        check(owner, "share");
+        button(owner, "Close").click();
+        for (Page page : List.of(editor, guest)) {
+            page.reload();
+            page.getByText("Spring release").click();
+            assertCards(page, "To do", "Write the release notes", "Test on phones", "Use a <dialog> for cards");
+        }
+        assertThat(owner.getByLabel("Online").getByRole(AriaRole.IMG)).hasCount(3);
+        assertThat(guest.getByLabel("Status")).hasText("View only");
+        assertThat(guest.getByLabel("New card")).hasCount(0);
+    }
+
+    private void dragAndUndo() {
+        Locator dragged = card(owner, "Test on phones");
+        BoundingBox from = dragged.boundingBox();
+        BoundingBox to = column(owner, "Doing").boundingBox();
+        owner.mouse().move(from.x + 100, from.y + 20);
+        owner.mouse().down();
+        owner.mouse().move(from.x + 120, from.y + 20, new Mouse.MoveOptions().setSteps(2));
+        awaitAnnouncement(owner, "You have lifted");
+        owner.mouse().move(to.x + 100, to.y + 60, new Mouse.MoveOptions().setSteps(4));
+        awaitAnnouncement(owner, "You have moved the item from position 2\\s+in list");
+        owner.mouse().up();
+        assertCards(editor, "Doing", "Test on phones");
+
+        moveWithKeys(editor, card(editor, "Write the release notes"), "ArrowDown");
+        assertCards(owner, "To do", "Use a <dialog> for cards", "Write the release notes");
+        moveWithKeys(editor, editor.getByLabel("Move Doing"), "ArrowRight");
+        assertThat(owner.locator(".column").last()).hasAttribute("aria-label", "Doing");
+        enter(owner.getByLabel("New column"), "Later");
+        assertThat(column(editor, "Later")).isVisible();
+
+        // Undo reverts only the user's own edits.
+        editor.keyboard().press("Control+z");
+        assertThat(owner.locator(".column").nth(1)).hasAttribute("aria-label", "Doing");
+        button(editor, "Undo").click();
+        assertCards(owner, "To do", "Write the release notes", "Use a <dialog> for cards");
+        assertCards(owner, "Doing", "Test on phones");
+        assertThat(column(owner, "Later")).isVisible();
+    }
+
+    private void describeAndAttach() throws IOException {
+        card(owner, "Write the release notes").press("Enter");
+        owner.getByLabel("Description").click();
+        owner.keyboard().type("Mention **offline** editing.");
+        assertThat(card(editor, "Write the release notes").getByLabel("owner")).isVisible();
+        card(editor, "Write the release notes").click();
+        assertThat(editor.getByLabel("Description")).containsText("Mention offline editing.");
+        // A click below the text puts the caret at its end, which the editor notices later.
+        editor.getByLabel("Description").click();
+        editor.waitForFunction("document.querySelector('.tiptap').editor.state.selection.from === 25");
+        editor.keyboard().type("\n- Thank the testers");
+        assertThat(owner.getByLabel("Description").getByRole(AriaRole.LISTITEM)).containsText("Thank the testers");
+        assertThat(owner.getByLabel("Description").locator(".thalweg-caret")).hasCount(1);
+
+        Locator upload = editor.getByLabel("Attach an image");
+        upload.setInputFiles(new FilePayload("notes.png", "image/png", "no image".getBytes(UTF_8)));
+        assertThat(editor.getByRole(AriaRole.ALERT)).containsText("notes.png is not an image");
+        upload.setInputFiles(Path.of(System.getProperty("thalweg.root"), "docs/demo.png"));
+        card(guest, "Write the release notes").tap();
+        for (Page page : List.of(owner, guest)) {
+            awaitImage(page.getByAltText("Image 1"));
+        }
+        assertThat(guest.getByLabel("Description")).hasAttribute("contenteditable", "false");
+        check(owner, "card");
+        check(guest, "card-phone");
+        for (Page page : List.of(owner, guest)) {
+            page.keyboard().press("Escape");
+            assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        }
+    }
+
+    private void useTheBackend() throws Exception {
+        assertThat(request("guest", "search?query=checksums", null).body()).isEqualTo("[]");
+        String card = """
+                {"column": "Done", "title": "Build 1.4 has passed", "description": "Publish the *checksums*."}""";
+        String cards = "boards/" + board + "/cards";
+        assertThat(request("guest", cards, card).statusCode()).isEqualTo(403);
+        assertThat(request("editor", cards, card.replace("Done", "Gone")).body()).contains("There is no column Gone.");
+        assertThat(request("editor", cards, card).statusCode()).isEqualTo(200);
+        assertCards(guest, "Done", "Build 1.4 has passed");
+        assertThat(owner.getByLabel("Status")).hasText("Saved");
+        check(owner, "laptop");
+        check(guest, "phone");
+
+        assertThat(Files.readString(owner.waitForDownload(() -> owner.getByText("Export").click()).path())).isEqualTo("""
+                # Spring release
+
+                ## To do
+
+                ### Write the release notes
+
+                Mention **offline** editing.
+
+                - Thank the testers
+
+                *Images, not exported: 1*
+
+                ### Use a \\<dialog\\> for cards
+
+                ## Doing
+
+                ### Test on phones
+
+                ## Done
+
+                ### Build 1.4 has passed
+
+                Publish the *checksums*.
+
+                ## Later
+
+                """);
+        // The backend learns of edits shortly after they are stored.
+        owner.waitForCondition(() -> request("guest", "search?query=checksums", null).body().contains("Build 1.4"));
+        owner.getByLabel("All boards").click();
+        enter(owner.getByLabel("Search cards"), "CHECKSUMS");
+        assertThat(owner.getByLabel("Results").getByRole(AriaRole.LINK)).hasCount(1);
+        check(owner, "search");
+        owner.getByText("Build 1.4 has passed").click();
+        assertThat(owner.getByLabel("Description").locator("em")).hasText("checksums");
+        button(owner, "Close").click();
+        button(editor, "Close").click();
+    }
+
+    private void editOffline() {
+        assertThat(editor.getByLabel("Status")).hasText("Offline");
+        addCard(editor, "Later", "Plan the next one");
+        card(editor, "Plan the next one").click();
+        editor.getByLabel("Description").pressSequentially("Written offline");
+        editor.getByLabel("Attach an image").setInputFiles(Path.of(System.getProperty("thalweg.root"), "docs/console.png"));
+        awaitImage(editor.getByAltText("Image 1"));
+        button(editor, "Close").click();
+        assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
+        assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
+        editor.reload();
+        assertCards(editor, "Later", "Plan the next one");
+        assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
+        screenshot(editor, "offline");
+        // One user renames the card that another one moves.
+        moveWithKeys(editor, card(editor, "Test on phones"), "ArrowRight");
+        card(owner, "Test on phones").click();
+        enter(owner.getByLabel("Card title"), "Test on tablets");
+        button(owner, "Close").click();
+    }
+
+    private void receiveOfflineEdits() {
+        for (Page page : List.of(owner, editor, guest)) {
+            // Clients wait longer after each failed attempt.
+            page.locator("output.connected").waitFor(new Locator.WaitForOptions().setTimeout(120_000));
+        }
+        assertThat(editor.getByLabel("Status")).hasText("Saved");
+        assertThat(column(guest, "Done")).containsText("Test on tablets");
+        assertThat(column(guest, "Doing").locator(".card")).hasCount(0);
+        card(owner, "Plan the next one").click();
+        assertThat(owner.getByLabel("Description")).hasText("Written offline");
+        awaitImage(owner.getByAltText("Image 1"));
+        button(owner, "Delete card").click();
+        assertThat(card(guest, "Plan the next one")).hasCount(0);
+        button(owner, "Undo").click();
+        assertCards(guest, "Later", "Plan the next one");
+    }
+
+    private void changeAccess() {
+        button(owner, "Share").click();
+        share("guest", "editor");
+        addCard(guest, "To do", "From the phone");
+        assertThat(card(editor, "From the phone")).isVisible();
+        button(owner, "Remove guest").click();
+        assertThat(guest.getByRole(AriaRole.ALERT)).hasText("This board is not shared with you.");
+        assertThat(editor.getByLabel("Online").getByRole(AriaRole.IMG)).hasCount(2);
+        assertThat(request("guest", "boards/" + board + "/markdown", null).statusCode()).isEqualTo(403);
+        assertThat(request("guest", "search?query=checksums", null).body()).isEqualTo("[]");
+
+        editor.getByLabel("All boards").click();
+        button(editor, "Log out").click();
+        submitLogin(editor, "guest", "Log in");
+        assertThat(editor.getByText("Your boards")).isVisible();
+        assertThat(editor.getByText("Spring release")).hasCount(0);
+    }
+
+    private void share(String name, String role) {
+        assertThat(owner.getByRole(AriaRole.LISTITEM).last()).containsText("owner");
+        owner.getByLabel("Role").selectOption(role.equals("editor") ? "EDITOR" : "VIEWER");
+        enter(owner.getByLabel("Name of the user"), name);
+        assertThat(owner.getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHas(owner.getByLabel("Remove " + name)))
+                .locator("small")).hasText(role);
+        assertThat(owner.getByLabel("Name of the user")).isEmpty();
+    }
+
+    /** Calls the REST API as a script would; with a body, by POST. */
+    private HttpResponse<String> request(String user, String path, String body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + "api/" + path))
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
+                .header("Content-Type", "application/json").timeout(Duration.ofMinutes(1));
+        if (body != null) {
+            request.POST(HttpRequest.BodyPublishers.ofString(body));
+        }
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+        }
+    }
+
+    private static void submitLogin(Page page, String name, String action) {
+        page.getByLabel("Password").fill(PASSWORD);
+        page.getByLabel("Name").fill(name);
+        button(page, action).click();
+    }
+
+    private static void moveWithKeys(Page page, Locator handle, String key) {
+        handle.press("Space");
+        awaitAnnouncement(page, "You have lifted");
+        page.keyboard().press(key);
+        awaitAnnouncement(page, "You have moved");
+        page.keyboard().press("Space");
+        awaitAnnouncement(page, "You have dropped");
+    }
+
+    /** Waits for what screen readers are told about a drag. */
+    private static void awaitAnnouncement(Page page, String pattern) {
+        assertThat(page.locator("[aria-live=assertive]")).containsText(Pattern.compile(pattern));
+    }
+
+    private static void awaitImage(Locator image) {
+        image.evaluate("image => image.decode()");
+    }
+
+    private static void addCard(Page page, String column, String title) {
+        Locator field = column(page, column).getByLabel("New card");
+        enter(field, title);
+        assertThat(field).isEmpty();
+    }
+
+    private static void enter(Locator field, String text) {
+        field.fill(text);
+        field.press("Enter");
+    }
+
+    private static void assertCards(Page page, String column, String... titles) {
+        assertThat(column(page, column).locator(".card p")).hasText(titles);
+    }
+
+    private static Locator column(Page page, String title) {
+        return page.locator(".column[aria-label='" + title + "']");
+    }
+
+    private static Locator card(Page page, String title) {
+        return page.locator(".card").filter(new Locator.FilterOptions().setHasText(title));
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private static void check(Page page, String name) throws IOException {
+        screenshot(page, name);
+        Axe.findsNothingSerious(page, name);
+        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(page.viewportSize().width);
+    }
+
+    private static void screenshot(Page page, String name) {
+        page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/board-" + name + ".png")));
+    }
+}

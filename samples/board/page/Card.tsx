@@ -1,0 +1,61 @@
+import { EditorContent, useEditor } from "@tiptap/react";
+import StarterKit from "@tiptap/starter-kit";
+import { SharedString, Tree, type Handle } from "thalweg/full";
+import { useBlobUrl, useStructure, useValue } from "thalweg/react";
+import { Collaboration } from "thalweg/tiptap";
+import { colorOf, Dialog, Form, Title } from "./parts";
+import type { BoardDocument, Card, Column } from "./schema";
+
+const MAX_IMAGE_BYTES = 5_000_000;
+
+interface Props { doc: BoardDocument; name: string; readOnly: boolean }
+
+export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { card: Card; onClose: () => void }) {
+    const description = useStructure(doc, card.description, SharedString);
+    const images = useValue(card.images);
+    async function attach({ image }: Record<string, unknown>) {
+        const file = image as File;
+        if (file.size > MAX_IMAGE_BYTES) throw new Error(`${file.name} is larger than ${MAX_IMAGE_BYTES / 1e6} MB.`);
+        await createImageBitmap(file).catch(() => Promise.reject(new Error(`${file.name} is not an image that this browser can show.`)));
+        card.images.insertAtEnd(await doc.uploadBlob(new Uint8Array(await file.arrayBuffer())));
+    }
+    function remove() {
+        onClose();
+        (Tree.parent(card) as Column["cards"]).removeAt(Tree.key(card) as number);
+    }
+    return <Dialog label="Card" onClose={onClose}>
+        <Title node={card} label="Card title" readOnly={readOnly} />
+        {description && <Description text={description} {...{ doc, name, readOnly }} />}
+        <div className="images">{images.map((handle, index) => <figure key={`${index} ${handle.url}`}>
+            <Picture doc={doc} handle={handle} alt={`Image ${index + 1}`} />
+            {!readOnly && <button aria-label={`Remove image ${index + 1}`} onClick={() => card.images.removeAt(index)}>×</button>}
+        </figure>)}</div>
+        {!readOnly && <footer>
+            <Form action={attach}><label className="button">Attach an image
+                <input name="image" type="file" accept="image/*" onChange={({ target }) => target.files?.length && target.form?.requestSubmit()} />
+            </label></Form>
+            <button className="danger" onClick={remove}>Delete card</button>
+        </footer>}
+    </Dialog>;
+}
+
+function Description({ doc, text, name, readOnly }: Props & { text: SharedString }) {
+    const editor = useEditor({
+        extensions: [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text, container: doc, user: { name, color: colorOf(name) } })],
+        editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
+    }, [text]);
+    return <div className="description">
+        {!readOnly && <div role="group" aria-label="Format">
+            <button onClick={() => editor.chain().focus().toggleBold().run()}><b>Bold</b></button>
+            <button onClick={() => editor.chain().focus().toggleItalic().run()}><i>Italic</i></button>
+            <button onClick={() => editor.chain().focus().toggleHeading({ level: 2 }).run()}>Heading</button>
+            <button onClick={() => editor.chain().focus().toggleBulletList().run()}>List</button>
+        </div>}
+        <EditorContent editor={editor} />
+    </div>;
+}
+
+export function Picture({ doc, handle, alt }: { doc: BoardDocument; handle: Handle; alt: string }) {
+    const { url, error } = useBlobUrl(doc, handle);
+    return url ? <img src={url} alt={alt} draggable={false} /> : <span className="missing">{error && "Image not available"}</span>;
+}

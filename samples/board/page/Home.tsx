@@ -1,0 +1,63 @@
+import { useState } from "react";
+import { clearStore } from "thalweg/full";
+import { api, loadUser, storeOf, type BoardInfo, type User } from "./api";
+import { Avatar, Form } from "./parts";
+
+export function Login() {
+    async function logIn({ username, password, create }: Record<string, string>) {
+        await loadUser(); // The response has the cookie against cross-site requests.
+        if (create) await api("POST", "users", { username, password });
+        await api("POST", "login", new URLSearchParams({ username, password }))
+            .catch((error) => Promise.reject(error.status === 401 ? new Error("Wrong name or password.") : error));
+        await loadUser();
+        location.reload();
+    }
+    return <main className="narrow login">
+        <h1>Boards</h1>
+        <p>Plan together, also without a connection.</p>
+        <Form action={logIn}>
+            <label>Name <input name="username" required autoComplete="username" autoCapitalize="none" /></label>
+            <label>Password <input name="password" type="password" required autoComplete="current-password" /></label>
+            <button className="primary">Log in</button>
+            <button name="create" value="yes">Create account</button>
+        </Form>
+    </main>;
+}
+
+interface Hit { board: BoardInfo; card: { id: string; title: string; text: string } }
+
+export function Home({ user, refresh }: { user: User; refresh: () => Promise<void> }) {
+    const [search, setSearch] = useState<{ query: string; hits: Hit[] }>();
+    async function create({ title }: Record<string, string>) {
+        const { id } = await api<BoardInfo>("POST", "boards", { title });
+        await refresh();
+        location.hash = `#/${id}`;
+    }
+    async function logOut() {
+        await clearStore(storeOf(user)).catch((error) => (error.status === 409 && confirm("Some edits are only on this device. Delete them?")
+            ? clearStore(storeOf(user), { force: true }) : Promise.reject(error)));
+        await api("POST", "logout");
+        await refresh();
+    }
+    return <>
+        <header><h1>Boards</h1><Avatar name={user.name} /><Form action={logOut}><button>Log out</button></Form></header>
+        <main className="narrow">
+            <Form action={async ({ query }) => setSearch({ query, hits: await api("GET", `search?query=${encodeURIComponent(query)}`) })}>
+                <input name="query" type="search" required aria-label="Search cards" placeholder="Search titles and descriptions" />
+                <button>Search</button>
+            </Form>
+            {search && <section aria-label="Results" aria-live="polite">
+                <h2>{search.hits.length ? "Cards" : "No cards"} with “{search.query}”</h2>
+                {search.hits.map(({ board, card }) => <a className="tile" key={board.id + card.id} href={`#/${board.id}/${card.id}`}>
+                    <b>{card.title}</b> <small>{board.title}</small> <span>{card.text}</span>
+                </a>)}
+            </section>}
+            <h2>Your boards</h2>
+            {user.boards.map(({ id, title, role }) => <a className="tile" key={id} href={`#/${id}`}><b>{title}</b> <small>{role.toLowerCase()}</small></a>)}
+            <Form action={create}>
+                <input name="title" required maxLength={200} aria-label="New board" placeholder="Name of a new board" />
+                <button className="primary">Create</button>
+            </Form>
+        </main>
+    </>;
+}

@@ -1,0 +1,80 @@
+package org.example.board;
+
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.security.core.userdetails.UsernameNotFoundException;
+import org.springframework.security.crypto.factory.PasswordEncoderFactories;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Users, boards and who may open which, in the application's own database. */
+@Service
+class Accounts implements UserDetailsService, DocumentAuthorizer {
+    enum Role { OWNER, EDITOR, VIEWER }
+
+    record BoardInfo(String id, String title, Role role) {}
+
+    record Member(String name, Role role) {}
+
+    private final JdbcClient sql;
+
+    Accounts(JdbcClient sql) {
+        this.sql = sql;
+    }
+
+    /** Thalweg asks this before it gives a page the token for a document. */
+    @Override
+    public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
+        return board(user.getName(), documentId)
+                .map(board -> board.role() == Role.VIEWER ? DocumentRole.VIEWER : DocumentRole.EDITOR);
+    }
+
+    @Override
+    public UserDetails loadUserByUsername(String name) {
+        String hash = sql.sql("select password from users where name = ?").param(name).query(String.class).optional()
+                .orElseThrow(() -> new UsernameNotFoundException(name));
+        return new User(name, hash, List.of());
+    }
+
+    void addUser(String name, String password) {
+        String hash = PasswordEncoderFactories.createDelegatingPasswordEncoder().encode(password);
+        sql.sql("insert into users values (?, ?)").params(name, hash).update();
+    }
+
+    List<BoardInfo> boards(String user) {
+        return sql.sql("select id, title, role from boards join members on board = id where name = ? order by title")
+                .param(user).query(BoardInfo.class).list();
+    }
+
+    Optional<BoardInfo> board(String user, String id) {
+        return boards(user).stream().filter(board -> board.id().equals(id)).findAny();
+    }
+
+    @Transactional
+    void addBoard(BoardInfo board, String owner) {
+        sql.sql("insert into boards values (?, ?)").params(board.id(), board.title()).update();
+        setRole(board.id(), owner, Role.OWNER);
+    }
+
+    List<Member> members(String board) {
+        return sql.sql("select name, role from members where board = ? order by name").param(board)
+                .query(Member.class).list();
+    }
+
+    /** Returns false if there is no such user. */
+    boolean setRole(String board, String user, Role role) {
+        return sql.sql("merge into members select ?, name, ? from users where name = ?")
+                .params(board, role.name(), user).update() > 0;
+    }
+
+    void removeMember(String board, String user) {
+        sql.sql("delete from members where board = ? and name = ?").params(board, user).update();
+    }
+}

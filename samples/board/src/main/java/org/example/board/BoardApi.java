@@ -1,0 +1,128 @@
+package org.example.board;
+
+import dev.thalweg.spring.AccessRevoker;
+import java.security.Principal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.example.board.Accounts.BoardInfo;
+import org.example.board.Accounts.Member;
+import org.example.board.Accounts.Role;
+import org.example.board.BoardDocuments.CardText;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.util.Assert;
+import org.springframework.web.bind.annotation.*;
+import org.springframework.web.server.ResponseStatusException;
+
+/** The REST API. Edits in the page do not pass through it: they go to Thalweg's service. */
+@RestController
+@RequestMapping("/api")
+class BoardApi {
+    record NewUser(String username, String password) {}
+
+    record NewCard(String column, String title, String description) {}
+
+    record Hit(BoardInfo board, CardText card) {}
+
+    private final Accounts accounts;
+    private final BoardDocuments documents;
+    private final AccessRevoker revoker;
+
+    BoardApi(Accounts accounts, BoardDocuments documents, AccessRevoker revoker) {
+        this.accounts = accounts;
+        this.documents = documents;
+        this.revoker = revoker;
+    }
+
+    @PostMapping("/users")
+    void register(@RequestBody NewUser user) {
+        Assert.isTrue(matches(user.username(), "[a-z0-9-]{2,30}"), "A name has 2 to 30 lowercase letters, digits or hyphens.");
+        Assert.isTrue(matches(user.password(), ".{8,64}"), "A password has 8 to 64 characters.");
+        try {
+            accounts.addUser(user.username(), user.password());
+        } catch (DuplicateKeyException taken) {
+            throw new ResponseStatusException(HttpStatus.CONFLICT, "The name " + user.username() + " is taken.");
+        }
+    }
+
+    @GetMapping("/user")
+    Map<String, Object> user(Principal user) {
+        return Map.of("name", user.getName(), "boards", accounts.boards(user.getName()));
+    }
+
+    @PostMapping("/boards")
+    BoardInfo create(Principal user, @RequestBody BoardInfo wanted) {
+        var board = new BoardInfo(UUID.randomUUID().toString(), title(wanted.title()), Role.OWNER);
+        documents.create(board.id());
+        accounts.addBoard(board, user.getName());
+        return board;
+    }
+
+    @GetMapping("/boards/{id}/members")
+    List<Member> members(Principal user, @PathVariable String id) {
+        return accounts.members(require(user, id, Role.OWNER).id());
+    }
+
+    @PutMapping("/boards/{id}/members/{name}")
+    List<Member> share(Principal user, @PathVariable String id, @PathVariable String name, @RequestBody Member wanted) {
+        require(user, id, Role.OWNER);
+        Assert.isTrue(wanted.role() == Role.EDITOR || wanted.role() == Role.VIEWER, "The role is EDITOR or VIEWER.");
+        Assert.isTrue(!name.equals(user.getName()), "You own this board.");
+        Assert.isTrue(accounts.setRole(id, name, wanted.role()), "There is no user " + name + ".");
+        revoker.revoke(name, id); // Open pages reconnect with the new role.
+        return accounts.members(id);
+    }
+
+    @DeleteMapping("/boards/{id}/members/{name}")
+    List<Member> unshare(Principal user, @PathVariable String id, @PathVariable String name) {
+        require(user, id, Role.OWNER);
+        Assert.isTrue(!name.equals(user.getName()), "You own this board.");
+        accounts.removeMember(id, name);
+        revoker.revoke(name, id); // Open pages are disconnected, and get no new token.
+        return accounts.members(id);
+    }
+
+    @PostMapping("/boards/{id}/cards")
+    Map<String, String> addCard(Principal user, @PathVariable String id, @RequestBody NewCard card) {
+        require(user, id, Role.EDITOR);
+        String description = Objects.requireNonNullElse(card.description(), "");
+        return Map.of("id", documents.addCard(id, card.column(), title(card.title()), description));
+    }
+
+    @GetMapping(path = "/boards/{id}/markdown", produces = "text/markdown;charset=UTF-8")
+    String export(Principal user, @PathVariable String id) {
+        return documents.markdown(id, require(user, id, Role.VIEWER).title());
+    }
+
+    @GetMapping("/search")
+    List<Hit> search(Principal user, @RequestParam String query) {
+        String wanted = query.strip().toLowerCase(Locale.ROOT);
+        return accounts.boards(user.getName()).stream().flatMap(board -> documents.texts(board.id()).stream()
+                .filter(card -> (card.title() + "\n" + card.text()).toLowerCase(Locale.ROOT).contains(wanted))
+                .map(card -> new Hit(board, card))).toList();
+    }
+
+    @ExceptionHandler
+    ProblemDetail invalid(IllegalArgumentException error) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, error.getMessage());
+    }
+
+    /** Returns a board on which the user has at least a role. */
+    private BoardInfo require(Principal user, String id, Role role) {
+        return accounts.board(user.getName(), id).filter(board -> board.role().compareTo(role) <= 0)
+                .orElseThrow(() -> new ResponseStatusException(HttpStatus.FORBIDDEN, "This needs the role " + role + "."));
+    }
+
+    private static String title(String title) {
+        Assert.isTrue(matches(title, ".{1,200}") && !title.isBlank(), "A title is one line of 1 to 200 characters.");
+        return title.strip();
+    }
+
+    private static boolean matches(String text, String pattern) {
+        return text != null && text.matches(pattern);
+    }
+}
