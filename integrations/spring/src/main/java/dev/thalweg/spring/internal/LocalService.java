@@ -26,10 +26,10 @@ final class LocalService implements Service {
     private final ThalwegClient client;
     private final EditEvents events;
 
-    LocalService(ThalwegProperties properties, String key, EditEvents events, List<EmbeddedServiceCustomizer> customizers) {
+    LocalService(ThalwegProperties properties, TenantKey key, EditEvents events, List<EmbeddedServiceCustomizer> customizers) {
         requireNetty(LocalService.class.getClassLoader());
         this.events = events;
-        EmbeddedService.Builder builder = builder(properties, key).onEdit(events::publishWhenStarted);
+        EmbeddedService.Builder builder = builder(properties, key.value).onEdit(events::publishWhenStarted);
         customizers.forEach(customizer -> customizer.customize(builder));
         try {
             service = builder.start();
@@ -37,6 +37,7 @@ final class LocalService implements Service {
             throw new SetupException("The embedded Thalweg service cannot start: " + e.getMessage(),
                     action(properties.embedded(), e), e);
         }
+        key.keep();
         client = service.client(properties.user());
         LOG.info("Thalweg service started at " + service.address()
                 + (properties.embedded().inMemory() ? "; its documents are lost when it stops" : ""));

@@ -59,7 +59,7 @@ public final class ServiceBeans {
     Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events,
             ObjectProvider<EmbeddedServiceCustomizer> customizers) {
         return properties.url().isEmpty()
-                ? new LocalService(properties, key.value, events, customizers.orderedStream().toList())
+                ? new LocalService(properties, key, events, customizers.orderedStream().toList())
                 : new RemoteService(properties, key.issuer);
     }
 

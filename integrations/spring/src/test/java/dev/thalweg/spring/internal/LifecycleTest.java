@@ -10,7 +10,9 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,21 @@ class LifecycleTest {
             boolean stored = context.getBean(ThalwegClient.class).open("late").get().read(items -> items.has("pumps"));
             assertThat(stored).isTrue();
         });
+    }
+
+    @Test
+    void aRandomKeyLastsUnlessItIsDamaged(@TempDir Path folder) throws Exception {
+        List<String> keys = new ArrayList<>();
+        Runnable start = () -> runner.withPropertyValues("thalweg.embedded.data=" + folder)
+                .run(context -> keys.add(context.getBean(TenantKey.class).value));
+
+        start.run();
+        start.run();
+        Files.writeString(folder.resolve("tenant.key"), "");
+        start.run();
+
+        assertThat(keys.get(1)).isEqualTo(keys.get(0));
+        assertThat(keys.get(2)).hasSize(64).isNotEqualTo(keys.get(0)).isEqualTo(Files.readString(folder.resolve("tenant.key")));
     }
 
     @Test
