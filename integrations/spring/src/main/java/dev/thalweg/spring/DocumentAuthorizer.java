@@ -31,7 +31,7 @@ public interface DocumentAuthorizer {
 
     /**
      * Returns what everyone in a document sees of a user. By default, {@code id} and {@code name} are both
-     * {@link Authentication#getName}.
+     * {@code Authentication.getName()}.
      *
      * @return has a unique {@code id} of 1 to 256 characters, by which events and revocations refer to the user
      */

@@ -12,7 +12,7 @@ import org.springframework.core.annotation.AliasFor;
 import org.springframework.test.context.TestPropertySource;
 
 /**
- * A {@link SpringBootTest} whose application has an embedded service in memory, on a free port, whichever service its
+ * A {@code SpringBootTest} whose application has an embedded service in memory, on a free port, whichever service its
  * properties select. Tokens, events and revocations work as in production, and {@link TestClients} acts as users. Tests
  * that share an application context share its documents.
  */
@@ -27,15 +27,15 @@ import org.springframework.test.context.TestPropertySource;
     "thalweg.embedded.database.password=", "thalweg.url=", "thalweg.public-url=", "thalweg.webhook-secret=",
     "thalweg.tenant=test", "thalweg.key="})
 public @interface ThalwegTest {
-    /** See {@link SpringBootTest#properties}. */
+    /** See {@code SpringBootTest.properties}. */
     @AliasFor(annotation = SpringBootTest.class)
     String[] properties() default {};
 
-    /** See {@link SpringBootTest#classes}. */
+    /** See {@code SpringBootTest.classes}. */
     @AliasFor(annotation = SpringBootTest.class)
     Class<?>[] classes() default {};
 
-    /** See {@link SpringBootTest#webEnvironment}. */
+    /** See {@code SpringBootTest.webEnvironment}. */
     @AliasFor(annotation = SpringBootTest.class)
     SpringBootTest.WebEnvironment webEnvironment() default SpringBootTest.WebEnvironment.MOCK;
 }
