@@ -1,0 +1,69 @@
+// Two users' editors in one page, each with its own connection to a service. ProseMirrorIT calls `start`.
+import { Editor } from "@tiptap/core";
+import { baseKeymap } from "@tiptap/pm/commands";
+import { keymap } from "@tiptap/pm/keymap";
+import { DOMParser } from "@tiptap/pm/model";
+import { EditorState } from "@tiptap/pm/state";
+import { EditorView } from "@tiptap/pm/view";
+import * as full from "thalweg/full";
+import * as local from "thalweg/local";
+import * as prosemirror from "thalweg/prosemirror";
+import * as tiptap from "thalweg/tiptap";
+import { extensions, schema } from "./documents.mjs";
+
+// The edits of others wait for a composition for five seconds, which a busy machine may need between two steps of a test.
+const { setTimeout: schedule } = window;
+let composing = false;
+document.addEventListener("compositionstart", () => (composing = true), true);
+document.addEventListener("compositionend", () => (composing = false), true);
+window.setTimeout = (action, millis, ...rest) => schedule(action, composing && millis === 5000 ? 600_000 : millis, ...rest);
+
+const bindings = {
+    prosemirror: {
+        fill: (text, html) => prosemirror.setInitialContent(text, DOMParser.fromSchema(schema).parse(new window.DOMParser().parseFromString(html, "text/html").body)),
+        create(element, options) {
+            const keys = keymap({ ...baseKeymap, "Mod-z": prosemirror.undo, "Mod-y": prosemirror.redo });
+            const state = EditorState.create({ schema, plugins: [prosemirror.collaboration(options), keys] });
+            const view = new EditorView(element, { state, attributes: { style: "white-space: pre-wrap" } });
+            return { view, destroy: () => view.destroy() };
+        },
+    },
+    tiptap: {
+        fill: (text, html) => tiptap.setInitialContent(text, html, extensions()),
+        create: (element, options) => new Editor({ element, extensions: [...extensions(), tiptap.Collaboration.configure(options)] }),
+    },
+};
+
+const kinds = {
+    async SharedString(url, id, name, fill) {
+        const client = new full.ThalwegClient({ url, tokenProvider: new full.InsecureTokenProvider("12345", name) });
+        const container = await client.open(id, { initialObjects: { text: full.SharedString } }, { initialize: ({ text }) => fill(text) });
+        return { text: container.initialObjects.text, container };
+    },
+    async TextDocument(url, id, name, fill) {
+        const { text, session } = await local.openText(id, { url, tokenProvider: new local.InsecureTokenProvider("12345", name) });
+        fill(text);
+        return { text, session };
+    },
+};
+
+window.start = async ({ url, binding, kind, html }) => {
+    const id = crypto.randomUUID();
+    const { fill, create } = bindings[binding];
+    for (const name of ["ada", "bob"]) {
+        const options = await kinds[kind](url, id, name, (text) => fill(text, html));
+        const synced = () => (options.container ?? options.session).synced();
+        await synced();
+        const element = document.body.appendChild(Object.assign(document.createElement("div"), { id: name }));
+        const user = window[name] = { text: options.text.collaborative(), synced, writes: 0 };
+        user.text.on("changed", (event) => void (user.writes += event.local ? 1 : 0));
+        user.open = (readOnly) => void (user.editor = create(element, { ...options, user: { name: `<i>${name}</i>` }, readOnly }));
+        user.open(false);
+    }
+};
+
+/** Returns the document that both editors show and their texts stand for, or else all four. */
+window.shown = () => {
+    const all = [window.ada, window.bob].flatMap(({ editor, text }) => [editor.view.state.doc, prosemirror.readDocument(text, schema)]);
+    return [...new Set(all.map(String))].join(" but ");
+};

@@ -1,0 +1,224 @@
+// What the binding of ProseMirror does besides merging: unknown and unsafe content, initial content, undo, rights and cursors.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
+import { Schema } from "@tiptap/pm/model";
+import { Plugin } from "@tiptap/pm/state";
+import { CellSelection, mergeCells } from "@tiptap/pm/tables";
+import { SharedString, ThalwegClient } from "thalweg/full";
+import { TextDocument } from "thalweg/local";
+import { collaboration, isRemote, readDocument, redo, setInitialContent, undo } from "thalweg/prosemirror";
+import { doc, h, list, p, schema, table } from "./documents.mjs";
+import { assertDocument, Editor, kinds } from "./replicas.mjs";
+
+const block = (attributes, ...content) => [{ insert: "\uFFFC", attributes: { $block: "paragraph", ...attributes } },
+    ...content.map((each) => (typeof each === "string" ? { insert: each } : each)), { insert: "\n" }];
+const embed = (attributes) => ({ insert: "\uFFFC", attributes });
+const markers = (editor) => editor.text.contents().filter(({ insert }) => insert[0] === "\uFFFC").map(({ attributes }) => attributes);
+
+function editorOf(content, options = {}) {
+    const text = new TextDocument("ada");
+    if (Array.isArray(content)) {
+        text.collaborative().apply(content);
+    } else {
+        setInitialContent(text, content);
+    }
+    return new Editor({ text, ...options }, options);
+}
+
+async function until(met) {
+    for (const limit = Date.now() + 60_000; !met(); await sleep(10)) {
+        assert.ok(Date.now() < limit, `timeout: ${met}`);
+    }
+}
+
+test("edits keep unknown blocks, containers, attributes, marks and embeds", () => {
+    const callout = { type: "callout", attrs: { tone: "warm" } };
+    const editor = editorOf(block({ $block: "poem", "$.rhyme": "abab", $in: [callout] },
+        { insert: "one", attributes: { comment: "c1" } }, embed({ $embed: "emoji" }), " two"));
+    editor.at("|one|").run(toggleMark(schema.marks.bold)).run(wrapIn(schema.nodes.blockquote)).at("two|").type("!").at(" |two").run(splitBlock);
+    const $in = [callout, { type: "blockquote" }];
+    assert.deepEqual(editor.text.contents(), [
+        embed({ $block: "poem", "$.rhyme": "abab", $in }), { insert: "one", attributes: { comment: "c1", bold: true } },
+        embed({ $embed: "emoji" }), { insert: " \n" }, ...block({ $in }, "two!\n").slice(0, -1)]);
+    editor.check();
+});
+
+test("opening plain or empty text writes nothing, and editing it only what is needed", () => {
+    assert.equal(editorOf([]).text.length, 0);
+    const editor = editorOf([{ insert: "one\ntwo" }]);
+    editor.at("one|").type("!");
+    assert.deepEqual(editor.text.contents(), [{ insert: "one!\ntwo" }]);
+    editor.at("|two").run(setBlockType(schema.nodes.heading));
+    assert.deepEqual(editor.text.contents(), [{ insert: "one!\n" }, embed({ $block: "heading" }), { insert: "two" }]);
+});
+
+test("what the text cannot hold disappears from the editor that inserted it", () => {
+    const editor = editorOf(doc("one"));
+    editor.at("one|").type("\uFFFC\uD83D").at("|one|").run(toggleMark(schema.marks.link, { href: " java\tscript:alert(1)" }));
+    assertDocument(editor.doc, doc("one\uFFFD"));
+    editor.check();
+});
+
+test("a change of half a surrogate pair replaces the character", () => {
+    const editor = editorOf(doc("😀"));
+    editor.edit((tr) => tr.insertText("😁"[1], 2, 3));
+    assertDocument(readDocument(editor.text, schema), doc("😁"));
+});
+
+test("another schema uses the same names, fills in required blocks, and validates attributes", () => {
+    const own = new Schema({
+        nodes: {
+            doc: { content: "title block+" },
+            title: { content: "text*" },
+            paragraph: { group: "block", content: "inline*", attrs: { color: { default: null }, indent: { default: 0 } } },
+            code_block: { group: "block", content: "text*", code: true },
+            video: { group: "block", attrs: { src: {} } },
+            note: { group: "inline", inline: true, content: "text*" },
+            text: { group: "inline" },
+        },
+        marks: { strong: {}, comment: { attrs: { id: {} }, excludes: "" } },
+    });
+    const editor = editorOf([
+        ...block({ "$.color": "red;position:fixed", "$.indent": "far" }, { insert: "one", attributes: { bold: true, "comment:x": { id: 1 } } }),
+        ...block({ $block: "codeBlock" }, "a\u2028b"), ...block({ $block: "video", "$.src": "javascript:alert(1)" }),
+    ], { schema: own });
+    assert.equal(String(editor.doc), 'doc(title, paragraph(strong(comment("one"))), code_block("a\\nb"), paragraph)');
+    assert.deepEqual({ ...editor.doc.child(1).attrs }, { color: null, indent: 0 });
+
+    editor.edit((tr) => tr.addMark(3, 5, own.mark("comment", { id: 2 })).removeMark(4, 6, own.mark("comment", { id: 1 })));
+    editor.edit((tr) => tr.insert(6, own.node("note", null, own.text("see")))).edit((tr) => tr.insertText("!", 10));
+    editor.edit((tr) => tr.insertText("T", 1)).edit((tr) => tr.insertText("?", 13));
+    assert.equal(String(editor.doc.child(1)), 'paragraph(strong(comment(comment("o"))), strong(comment("n")), strong("e"), note("see!"), "?")');
+    assert.equal(editor.doc.firstChild.textContent, "T");
+    editor.check();
+});
+
+test("merged cells are stored, and pasted tables get new ids", () => {
+    const editor = editorOf(doc(table(["a", "b", "c"], ["d", "e", "f"]), "end"));
+    editor.edit((tr) => tr.setSelection(CellSelection.create(tr.doc, 2, 24))).run(mergeCells);
+    const merged = editor.doc.firstChild;
+    assert.deepEqual([merged.firstChild.firstChild.attrs.colspan, merged.firstChild.firstChild.attrs.rowspan], [2, 2]);
+    editor.edit((tr) => tr.insert(merged.nodeSize, merged)).check();
+    assertDocument(editor.doc, doc(merged, merged, "end"));
+    assert.equal(new Set(markers(editor).flatMap(({ $in }) => $in?.[1].id ?? [])).size, 4);
+});
+
+test("initial content appears once, and not again after it was deleted", () => {
+    const content = doc(h(1, "Plan"), table(["a", "b"]));
+    const [ada, bob, eve] = ["ada", "bob", "eve"].map((name) => new TextDocument(name));
+    assert.ok(setInitialContent(ada, content) && setInitialContent(bob, content));
+    ada.merge(bob.encode());
+    assertDocument(readDocument(ada, schema), content);
+    assert.equal(undo(new Editor({ text: ada }).state), false);
+
+    setInitialContent(eve, doc("other"));
+    eve.merge(bob.encode());
+    bob.merge(eve.encode());
+    assert.deepEqual(eve.contents(), bob.contents());
+    assert.equal(readDocument(eve, schema).childCount, 3);
+
+    ada.delete(0, ada.length);
+    assert.equal(setInitialContent(ada, content), false);
+});
+
+for (const [kind, open] of Object.entries(kinds)) {
+    test(`${kind}: the selection, stored marks and undo steps survive the edits of others`, async (t) => {
+        t.mock.method(Date, "now", () => 1000);
+        const { options, settle, close } = await open(["ada", "bob"], (text) => setInitialContent(text, doc("one two")));
+        t.after(close);
+        const [ada, bob] = options.map((each) => new Editor(each));
+        ada.at("two|").type(" six").at("s|ix").run(toggleMark(schema.marks.bold));
+        bob.at("one |").run(splitBlock).run(setBlockType(schema.nodes.heading));
+        await settle();
+        ada.type("X");
+        assert.equal(String(ada.doc), 'doc(paragraph("one "), heading("two s", bold("X"), "ix"))');
+
+        // ProseMirror replaces its plugin views whenever the list of plugins changes.
+        ada.updateState(ada.state.reconfigure({ plugins: [...ada.state.plugins, new Plugin({})] }));
+        ada.edit((tr) => tr.insertText("!", 1).setMeta("addToHistory", false));
+        await settle();
+        ada.run(undo).type("?");
+        assertDocument(ada.doc, doc("!one ", h(1, "two?")));
+        assert.equal(redo(ada.state), false);
+    });
+}
+
+test("plugins cannot repair or reject the edits of others", () => {
+    const repair = new Plugin({ appendTransaction: (trs, _, state) => (trs.some(isRemote) ? state.tr.insertText("!", 1) : null) });
+    const limit = new Plugin({ filterTransaction: (tr) => tr.doc.content.size < 9 });
+    const editor = editorOf(doc("one"), { plugins: [repair, limit] });
+    editor.text.apply([{ retain: 4 }, { insert: "s" }]);
+    editor.text.apply([{ retain: 5 }, { insert: " and more" }]);
+    assertDocument(editor.doc, doc("ones and more"));
+    editor.check();
+});
+
+test("remote edits replace only what has changed", () => {
+    const replaced = [];
+    const record = (tr) => tr.mapping.maps.forEach((map) => map.forEach((from, to) => replaced.push(to - from)));
+    const editor = editorOf(doc("one", list("a", "b", "c"), "two"), { plugins: [new Plugin({ state: { init() {}, apply: record } })] });
+    replaced.length = 0;
+    editor.text.apply([{ retain: 1, attributes: { $block: "heading" } }, { retain: 8 }, { retain: 1, attributes: { bold: true } },
+        { retain: 6 }, { insert: "\n" }, embed({ $block: "paragraph" })]);
+    editor.check();
+    assert.equal(Math.max(...replaced), 1);
+});
+
+test("an outdated state is not written", () => {
+    const editor = editorOf(doc("one"));
+    const old = editor.state;
+    editor.text.apply([{ retain: 4 }, { insert: " two" }]);
+    editor.updateState(old);
+    assertDocument(editor.doc, doc("one two"));
+    editor.check();
+});
+
+test("a read-only editor refuses edits and shows those of others", async (t) => {
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    const open = async (name, mode) => (await service.client(name, { mode }).open("text", { initialObjects: { text: SharedString } })).initialObjects;
+    const [ada, bob] = [await open("ada", "write"), await open("bob", "read")];
+    const viewers = [new Editor({ text: bob.text }), new Editor({ text: ada.text, readOnly: true })];
+    new Editor({ text: ada.text }).type("one");
+    await service.settled();
+    for (const viewer of viewers) {
+        assertDocument(viewer.type("X").doc, doc("one"));
+        assert.equal(viewer.state.plugins[0].props.editable(), false);
+    }
+});
+
+test("a cursor appears in the text that its user is in, also in an editor that is opened after later edits", async (t) => {
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    const open = (name) => service.client(name).open("cards", { initialObjects: { first: SharedString, second: SharedString } },
+        { initialize: (texts) => Object.values(texts).forEach((text) => setInitialContent(text, doc("one"))) });
+    const [ada, bob] = [await open("ada"), await open("bob")];
+    const editor = (container, name, user) => new Editor({ text: container.initialObjects[name], container, user });
+    const carets = ({ state }) => state.plugins[0].props.decorations(state).find().map(({ from }) => from).join();
+    const user = { name: "Ada" };
+    const [hers, his] = [[editor(ada, "first", user), editor(ada, "second", user)], editor(bob, "first")];
+
+    hers[0].at("on|e");
+    await until(() => carets(his) === "3");
+    his.at("|one").type("X");
+    assert.equal(carets(his), "4");
+    await service.settled();
+    const late = await open("eve");
+    const others = [editor(late, "first"), editor(late, "second")];
+    await until(() => carets(others[0]) === "4");
+
+    hers[1].at("o|ne");
+    await until(() => carets(others[1]) === "2" && carets(others[0]) === "");
+    bob.presence.workspace("thalweg").latest("selection").set({ text: bob.initialObjects.second.handle.url, head: "nonsense" });
+    hers[1].destroy();
+    await until(() => carets(others[1]) === "");
+});
+
+test("mistakes in the set-up are named", () => {
+    assert.throws(() => collaboration({ text: "one" }), { code: "argument", message: /was one$/ });
+    const line = new Schema({ nodes: { doc: { content: "text*" }, text: {} } });
+    assert.throws(() => editorOf([], { schema: line }), { code: "argument" });
+    assertDocument(readDocument(new TextDocument("ada"), schema), doc(p()));
+});
