@@ -1,9 +1,6 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
@@ -17,6 +14,7 @@ import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.JSProperty;
+import org.teavm.jso.core.JSArray;
 
 /** The JavaScript class {@code CollaborativeText}, for both kinds of text. */
 @JSClass(name = "CollaborativeText")
@@ -63,19 +61,18 @@ final class JsCollaborativeText {
 
     @JSExport
     public JSObject contents(JSObject from, JSObject to) {
-        return Js.out(json(text.contents(Js.missing(from) ? 0 : Js.integer(from, "from"),
-                Js.missing(to) ? text.length() : Js.integer(to, "to"))));
+        return out(text.contents(Js.missing(from) ? 0 : Js.integer(from, "from"),
+                Js.missing(to) ? text.length() : Js.integer(to, "to")));
     }
 
     @JSExport
     public void apply(JSObject edits, JSObject options) {
-        JsonValue json = Js.value(edits, "edits");
-        if (!(json instanceof JsonArray array)) {
-            throw new IllegalArgumentException("edits must be an array, was " + json.toJson());
+        if (!isArray(edits)) {
+            throw new IllegalArgumentException("edits must be an array, was " + Js.shown(edits));
         }
         List<TextEdit> read = new ArrayList<>();
-        for (int i = 0; i < array.size(); i++) {
-            read.add(edit(array.get(i)));
+        for (int i = 0; i < Js.length(edits); i++) {
+            read.add(edit(Js.element(edits, i)));
         }
         text.apply(read, origin(Js.member(options, "origin")));
     }
@@ -84,38 +81,42 @@ final class JsCollaborativeText {
         return Js.missing(value) ? null : new Origin(value);
     }
 
-    private static TextEdit edit(JsonValue json) {
-        JsonObject edit = json instanceof JsonObject object ? object : JsonObject.EMPTY;
-        JsonValue given = edit.has("attributes") ? edit.get("attributes") : JsonObject.EMPTY;
-        int kinds = (edit.has("retain") ? 1 : 0) + (edit.has("insert") ? 1 : 0) + (edit.has("delete") ? 1 : 0);
-        if (kinds == 1 && given instanceof JsonObject attributes) {
-            if (edit.get("insert") instanceof JsonString inserted) {
-                return new TextEdit.Insert(inserted.value(), attributes);
-            }
-            if (edit.get(edit.has("retain") ? "retain" : "delete") instanceof JsonNumber number
-                    && Math.abs(number.value()) <= Integer.MAX_VALUE && number.value() == (int) number.value()) {
-                int length = (int) number.value();
-                return edit.has("retain") ? new TextEdit.Retain(length, attributes) : new TextEdit.Delete(length);
-            }
+    /* Edits are converted member by member: going through JSON text is a large part of the cost of a keystroke. */
+    private static TextEdit edit(JSObject edit) {
+        JSObject retain = Js.member(edit, "retain");
+        JSObject insert = Js.member(edit, "insert");
+        JSObject delete = Js.member(edit, "delete");
+        JSObject given = Js.member(edit, "attributes");
+        int kinds = (Js.absent(retain) ? 0 : 1) + (Js.absent(insert) ? 0 : 1) + (Js.absent(delete) ? 0 : 1);
+        JsonValue json = Js.absent(given) ? JsonObject.EMPTY : Js.value(given, "attributes");
+        if (kinds != 1 || !(json instanceof JsonObject attributes)) {
+            throw new IllegalArgumentException("an edit must have an integer as retain or delete or a string as insert,"
+                    + " and may have an object as attributes, but was " + Js.value(edit, "an edit").toJson());
         }
-        throw new IllegalArgumentException("an edit must have an integer as retain or delete or a string as insert,"
-                + " and may have an object as attributes, but was " + json.toJson());
+        if (!Js.absent(insert)) {
+            return new TextEdit.Insert(Js.text(insert, "insert"), attributes);
+        }
+        return Js.absent(retain) ? new TextEdit.Delete(Js.integer(delete, "delete"))
+                : new TextEdit.Retain(Js.integer(retain, "retain"), attributes);
     }
 
-    private static JsonArray json(List<TextEdit> edits) {
-        List<JsonValue> json = new ArrayList<>();
+    private static JSObject out(List<TextEdit> edits) {
+        JSArray<JSObject> array = new JSArray<>();
         for (TextEdit edit : edits) {
-            json.add(switch (edit) {
-                case TextEdit.Retain retain -> with(Plain.object().put("retain", retain.length()), retain.attributes());
-                case TextEdit.Insert insert -> with(Plain.object().put("insert", insert.text()), insert.attributes());
-                case TextEdit.Delete delete -> Plain.object().put("delete", delete.length()).build();
+            array.push(switch (edit) {
+                case TextEdit.Retain retain -> with(retaining(retain.length()), retain.attributes());
+                case TextEdit.Insert insert -> with(inserting(insert.text()), insert.attributes());
+                case TextEdit.Delete delete -> deleting(delete.length());
             });
         }
-        return new JsonArray(json);
+        return array;
     }
 
-    private static JsonObject with(Plain edit, JsonObject attributes) {
-        return (attributes.size() == 0 ? edit : edit.put("attributes", attributes)).build();
+    private static JSObject with(JSObject edit, JsonObject attributes) {
+        if (attributes.size() > 0) {
+            setAttributes(edit, Js.out(attributes));
+        }
+        return edit;
     }
 
     /**
@@ -139,8 +140,7 @@ final class JsCollaborativeText {
     }
 
     private JSObject describe(CollaborativeText.Changed changed) {
-        JSObject event = Js.out(
-                Plain.event("changed").put("edits", json(changed.edits())).put("local", changed.local()).build());
+        JSObject event = changedEvent(out(changed.edits()), changed.local());
         if (changed.origin() instanceof Origin origin) {
             setOrigin(event, origin.value);
         } else if (changed.origin() instanceof TextUndo undo) {
@@ -193,6 +193,21 @@ final class JsCollaborativeText {
 
     @JSBody(params = "value", script = "return Array.isArray(value);")
     private static native boolean isArray(JSObject value);
+
+    @JSBody(params = "length", script = "return {'retain': length};")
+    private static native JSObject retaining(int length);
+
+    @JSBody(params = "text", script = "return {'insert': text};")
+    private static native JSObject inserting(String text);
+
+    @JSBody(params = "length", script = "return {'delete': length};")
+    private static native JSObject deleting(int length);
+
+    @JSBody(params = {"edit", "attributes"}, script = "edit['attributes'] = attributes;")
+    private static native void setAttributes(JSObject edit, JSObject attributes);
+
+    @JSBody(params = {"edits", "local"}, script = "return {'type': 'changed', 'edits': edits, 'local': !!local};")
+    private static native JSObject changedEvent(JSObject edits, boolean local);
 
     @JSBody(params = {"event", "origin"}, script = "event['origin'] = origin;")
     private static native void setOrigin(JSObject event, JSObject origin);
