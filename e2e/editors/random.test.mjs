@@ -1,15 +1,17 @@
-// Three editors run random commands while their messages are delivered in part.
+// Three editors run random commands while their messages are delivered in part. With even seeds, one has a smaller schema.
 // usage: [SEED=first] [RUNS=count] node --preserve-symlinks random.test.mjs
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { getSchema } from "@tiptap/core";
 import * as commands from "@tiptap/pm/commands";
 import * as lists from "@tiptap/pm/schema-list";
 import * as tables from "@tiptap/pm/tables";
+import StarterKit from "@tiptap/starter-kit";
 import { redo, setInitialContent, undo } from "thalweg/prosemirror";
 import { doc, h, item, list, mention, quote, schema, table } from "./documents.mjs";
-import { assertDocument, Editor, kinds } from "./replicas.mjs";
+import { Editor, kinds } from "./replicas.mjs";
 
-const { nodes, marks } = schema;
+const withoutTables = getSchema([StarterKit]);
 const FIRST = Number(process.env.SEED ?? 1);
 const RUNS = Number(process.env.RUNS ?? 6);
 const START = doc(h(1, "Plan"), "one two", list("tent", item("stove", list("gas", "pot"))), table(["a", "b"], ["c", "d"]), quote("said"), "end");
@@ -24,7 +26,13 @@ function generator(seed) {
     };
 }
 
-function actions(random) {
+/* Returns a position in a document and outside of surrogate pairs. */
+function near(node, wanted) {
+    const position = Math.min(wanted, node.content.size);
+    return position - (/^[\uDC00-\uDFFF]/.test(node.resolve(position).nodeAfter?.text ?? "") ? 1 : 0);
+}
+
+function actions(random, { nodes, marks }) {
     const edit = (change) => (state, dispatch) => dispatch(change(state.tr, state));
     const insert = (node) => edit((tr) => tr.replaceSelectionWith(node));
     const type = edit((tr) => tr.insertText(["x", "yz", " ", "😀", "é"][random(5)]));
@@ -35,7 +43,7 @@ function actions(random) {
     };
     const paste = edit((tr, state) => {
         const from = random(state.doc.content.size);
-        return tr.replaceSelection(state.doc.slice(from, Math.min(state.doc.content.size, from + random(25))));
+        return tr.replaceSelection(state.doc.slice(near(state.doc, from), near(state.doc, from + random(25))));
     });
     return [
         type, type, type, type, paste, undo, redo, commands.deleteSelection, commands.splitBlock, commands.splitBlock, commands.joinBackward,
@@ -43,9 +51,11 @@ function actions(random) {
         commands.setBlockType(nodes.heading, { level: 2 }), commands.setBlockType(nodes.paragraph), commands.setBlockType(nodes.codeBlock),
         commands.toggleMark(marks.bold), commands.toggleMark(marks.code), commands.toggleMark(marks.link, { href: "/a" }),
         lists.wrapInList(nodes.bulletList), lists.wrapInList(nodes.orderedList, { start: 3 }), lists.splitListItem(nodes.listItem),
-        lists.sinkListItem(nodes.listItem), lists.liftListItem(nodes.listItem), insert(mention("u7")), insert(nodes.hardBreak.create()),
-        insert(nodes.horizontalRule.create()), insert(nodes.image.create({ src: "/a.png" })), insert(table(["e", "f"])),
-        tables.addRowAfter, tables.addColumnBefore, tables.deleteRow, tables.deleteColumn, tables.toggleHeaderRow, merge, tables.splitCell,
+        lists.sinkListItem(nodes.listItem), lists.liftListItem(nodes.listItem), insert(nodes.hardBreak.create()), insert(nodes.horizontalRule.create()),
+        ...(nodes.table ? [
+            insert(mention("u7")), insert(nodes.image.create({ src: "/a.png" })), insert(table(["e", "f"])), tables.addRowAfter,
+            tables.addColumnBefore, tables.deleteRow, tables.deleteColumn, tables.toggleHeaderRow, merge, tables.splitCell,
+        ] : []),
     ];
 }
 
@@ -55,7 +65,7 @@ const storedText = (text) => text.contents().map(({ insert }) => insert).join(""
 /* A row that consists only of merged cells is not stored. */
 function isStorable(node) {
     let storable = true;
-    node.descendants((child) => void (storable &&= child.type !== nodes.tableRow || child.childCount > 0));
+    node.descendants((child) => void (storable &&= child.type !== schema.nodes.tableRow || child.childCount > 0));
     return storable;
 }
 
@@ -70,8 +80,7 @@ async function play(open, seed, t) {
     t.mock.method(Date, "now", () => now);
     const { options, exchange, settle, close } = await open(["ada", "bob", "eve"], (text) => setInitialContent(text, START));
     t.after(close);
-    const editors = options.map((each) => new Editor(each));
-    const all = actions(random);
+    const editors = options.map((each, i) => new Editor(each, { schema: i === 2 && seed % 2 === 0 ? withoutTables : schema }));
     let writes = 0;
     editors.forEach(({ text }) => text.on("changed", ({ local }) => void (writes += local ? 1 : 0)));
     const receive = async (deliver) => {
@@ -82,12 +91,12 @@ async function play(open, seed, t) {
     for (let round = 0; round < 60; round++) {
         const editor = editors[random(3)];
         const anchor = random(editor.doc.content.size + 1);
-        const outsidePair = (position) => position - (/^[\uDC00-\uDFFF]/.test(editor.doc.resolve(position).nodeAfter?.text ?? "") ? 1 : 0);
-        editor.select(outsidePair(anchor), outsidePair(random(3) > 0 ? anchor : Math.min(editor.doc.content.size, anchor + random(12))));
+        editor.select(near(editor.doc, anchor), near(editor.doc, random(3) > 0 ? anchor : anchor + random(12)));
         now += random(2) * 1000;
         let wanted;
+        const all = actions(random, editor.state.schema);
+        const command = all[random(all.length)];
         try {
-            const command = all[random(all.length)];
             const dispatch = (tr) => {
                 wanted = { tr, doc: editor.state.apply(tr).doc };
                 wanted.doc.check();
@@ -95,7 +104,7 @@ async function play(open, seed, t) {
             command(editor.state, dispatch);
         } catch (error) {
             // Some of ProseMirror's commands fail for some selections.
-            if (!/Transform|Range|Replace/.test(error.name)) {
+            if (command === undo || command === redo || !/Transform|Range|Replace/.test(error.name)) {
                 throw error;
             }
             continue;
@@ -116,7 +125,7 @@ async function play(open, seed, t) {
     await receive(settle);
     for (const editor of editors) {
         editor.check();
-        assertDocument(editor.doc, editors[0].doc);
+        assert.deepEqual(editor.text.contents(), editors[0].text.contents());
         assert.equal(shownText(editor.doc), storedText(editor.text));
     }
 }

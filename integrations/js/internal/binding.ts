@@ -23,6 +23,7 @@ export interface EditedContainer {
 
 /** The options of all editor bindings. */
 export interface BindingOptions {
+    /** With `container`, pass the `SharedString` itself: its handle tells its cursors from those of other strings. */
     readonly text: Text;
     /** The service document of a `SharedString`. With it, the editor shows cursors and follows changes of the user's rights. */
     readonly container?: EditedContainer | undefined;

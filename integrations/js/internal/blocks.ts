@@ -100,7 +100,7 @@ export function containersOf(marker: Attributes): Enclosure[] {
 
 /** Returns the containers of a block that follows another one inside all of its containers. */
 export function continued(containers: readonly Enclosure[]): Enclosure[] {
-    return containers.map(({ first: _, ...entry }) => entry);
+    return containers.map(({ type, id, attrs }) => ({ type, ...(id !== undefined && { id }), ...(attrs && { attrs }) }));
 }
 
 /** Returns how many of its outermost containers a block shares with the previous one. */

@@ -30,7 +30,9 @@ export function writeSimple(mirror: Mirror, step: Step, doc: Node): Edit[] | und
         return undefined;
     }
     const inserted: Span[] = [];
-    forEachInline(mirror.vocabulary, content, (text, attributes) => inserted.push({ insert: cleanText(text), attributes }));
+    forEachInline(mirror.vocabulary, content, (text, attributes) => {
+        inserted.push(attributes === NO_ATTRIBUTES ? { insert: cleanText(text) } : { insert: cleanText(text), attributes });
+    });
     if (inserted.some(({ insert }) => insert === "") || !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)) {
         return undefined;
     }
@@ -54,7 +56,7 @@ function splitsPair(content: readonly Span[], index: number): boolean {
 /** Collects edits from the start of a text, and joins equal ones. */
 class EditList {
     readonly edits: Edit[] = [];
-    #offset = 0;
+    #offset: number;
 
     constructor(start: number) {
         this.#offset = start;

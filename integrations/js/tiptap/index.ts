@@ -72,8 +72,10 @@ export const Collaboration = Extension.create<CollaborationOptions>({
  * @param content Tiptap's JSON, or HTML, which needs a DOM
  * @param extensions those of the editor
  * @returns whether the text has changed
- * @throws if the extensions do not allow the content
+ * @throws if JSON has types that the extensions lack
  */
 export function setInitialContent(text: { collaborative(): CollaborativeText }, content: Content, extensions: Extensions): boolean {
-    return setInitialDocument(text, createDocument(content, getSchema(extensions), {}, { errorOnInvalidContent: true }));
+    // Tiptap would replace invalid JSON by nothing. Its check of HTML rejects even the tbody of a table.
+    const errorOnInvalidContent = typeof content !== "string";
+    return setInitialDocument(text, createDocument(content, getSchema(extensions), {}, { errorOnInvalidContent }));
 }

@@ -129,7 +129,7 @@ class ProseMirrorIT {
 
     @Test
     void extensionsOfTiptap() {
-        start("tiptap", "SharedString", "<p>one</p><pre><code>last</code></pre>");
+        start("tiptap", "SharedString", "<div><p>one</p></div><pre><code>last</code></pre>");
         Keyboard keyboard = page.keyboard();
 
         // The extension TrailingNode adds its paragraph only after an edit of this user.
