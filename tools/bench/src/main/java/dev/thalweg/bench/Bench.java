@@ -1,6 +1,7 @@
 package dev.thalweg.bench;
 
 import dev.thalweg.bench.catchup.CatchUpBenchmark;
+import dev.thalweg.bench.editors.EditorsBenchmark;
 import dev.thalweg.bench.growth.GrowthBenchmark;
 import dev.thalweg.bench.lattices.LatticesBenchmark;
 import dev.thalweg.bench.load.AccessBenchmark;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
-    TypistsBenchmark.class, StoresBenchmark.class, WebRtcBenchmark.class,
+    TypistsBenchmark.class, StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
     ServiceBenchmark.class, MicroBenchmarks.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,

@@ -1,0 +1,111 @@
+package dev.thalweg.bench.editors;
+
+import com.google.gson.JsonElement;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import dev.thalweg.bench.Rounds;
+import dev.thalweg.testkit.browser.Browsers;
+import dev.thalweg.testkit.peers.NpmProject;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ./dev bench editors}: types into ProseMirror in a headless Chromium. */
+@Command(name = "editors", mixinStandardHelpOptions = true, sortOptions = false, description = "Measures keystrokes in ProseMirror, compared with y-prosemirror.")
+public final class EditorsBenchmark implements Callable<Integer> {
+    private static final Path MODULE = Path.of("web", "target", "module").toAbsolutePath();
+    private static final Path OUTPUT = Path.of("tools", "bench", "target", "editors").toAbsolutePath();
+    private static final List<String> PRODUCTS = List.of("alone", "yjs", "text", "string");
+    private static final int WARM_UP_ROUNDS = 2;
+
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Rounds of keystrokes (default ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example docs/benchmarks.md.")
+    private @Nullable Path page;
+
+    @Override
+    public Integer call() throws IOException {
+        Rounds.check(rounds, page);
+        Path program = bundle();
+        StringBuilder table = new StringBuilder("| µs per keystroke | ProseMirror alone | y-prosemirror"
+                + " | Thalweg, local-first text | Thalweg, SharedString |\n|---|--:|--:|--:|--:|\n");
+        try (Browsers browsers = Browsers.launch(); BrowserContext context = browsers.browser().newContext()) {
+            // No server is needed, but the in-memory service needs a secure context.
+            context.route("http://localhost/", route -> route.fulfill(new Route.FulfillOptions()
+                    .setContentType("text/html").setBody("<!doctype html><meta charset=utf-8>")));
+            table.append(rows(context, program, 100, 1_000)).append(rows(context, program, 5_000, 100));
+        }
+        System.out.print(table);
+        if (page != null) {
+            dev.thalweg.bench.Page.replace(page, "editors", "./dev bench editors --rounds " + rounds, table.toString());
+        }
+        return 0;
+    }
+
+    private static Path bundle() throws IOException {
+        Path project = NpmProject.install("tools/bench/peers/editors").toAbsolutePath();
+        Path program = Files.createDirectories(OUTPUT).resolve("page.js");
+        ProcessCommand.of("node_modules/.bin/esbuild", "page.ts", "--bundle", "--format=esm", "--log-level=error",
+                "--tsconfig-raw={}", "--external:node:*", "--alias:thalweg=" + MODULE,
+                "--alias:thalweg/full=" + MODULE.resolve("thalweg-full.js"),
+                "--alias:thalweg/local=" + MODULE.resolve("thalweg-local.js"), "--outfile=" + program)
+                .environment(Map.of("NODE_PATH", project.resolve("node_modules").toString())).folder(project).run();
+        return program;
+    }
+
+    private String rows(BrowserContext context, Path program, int paragraphs, int keystrokes) {
+        String title = String.format(Locale.ROOT, "| %,d paragraphs, ", paragraphs);
+        StringBuilder local = new StringBuilder(title + "local |");
+        StringBuilder remote = new StringBuilder(title + "remote |");
+        for (String product : PRODUCTS) {
+            double[] typing = new double[rounds];
+            double[] receiving = new double[rounds];
+            try (Page tab = context.newPage()) {
+                tab.navigate("http://localhost/");
+                tab.addScriptTag(new Page.AddScriptTagOptions().setPath(program).setType("module"));
+                tab.waitForFunction("() => globalThis.prepare !== undefined");
+                tab.evaluate("all => prepare(...all)", List.of(product, paragraphs));
+                CDPSession session = context.newCDPSession(tab);
+                session.send("Performance.enable");
+                for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
+                    typing[Math.max(round, 0)] = microseconds(tab, session, "count => type(count)", keystrokes);
+                    tab.evaluate("() => forward()");
+                    receiving[Math.max(round, 0)] = microseconds(tab, session, "count => receive(count)", keystrokes);
+                }
+            }
+            local.append(cell(typing));
+            remote.append(cell(receiving));
+        }
+        return local + "\n" + remote + "\n";
+    }
+
+    private static String cell(double[] values) {
+        return String.format(Locale.ROOT, " %.0f (%s) |", Rounds.median(values), Rounds.range("%.0f", values));
+    }
+
+    private static double microseconds(Page tab, CDPSession session, String function, int keystrokes) {
+        double before = threadSeconds(session);
+        tab.evaluate(function, keystrokes);
+        return 1e6 * (threadSeconds(session) - before) / keystrokes;
+    }
+
+    private static double threadSeconds(CDPSession session) {
+        for (JsonElement metric : session.send("Performance.getMetrics").getAsJsonArray("metrics")) {
+            if (metric.getAsJsonObject().get("name").getAsString().equals("ThreadTime")) {
+                return metric.getAsJsonObject().get("value").getAsDouble();
+            }
+        }
+        throw new IllegalStateException("the browser does not report the processor time of its main thread");
+    }
+}
