@@ -166,6 +166,23 @@ test("remote edits replace only what has changed", () => {
     assert.equal(Math.max(...replaced), 1);
 });
 
+test("edits of others wait for a composition, but at most five seconds", (t) => {
+    t.mock.timers.enable({ apis: ["setTimeout"] });
+    const [ada, bob] = [new TextDocument("ada"), new TextDocument("bob")];
+    const editor = new Editor({ text: ada });
+    const shownAfter = (event, letter, millis) => {
+        editor.dom.dispatchEvent(new Event(event));
+        bob.insert(bob.length, letter);
+        ada.merge(bob.encode());
+        t.mock.timers.tick(millis);
+        return editor.doc.textContent;
+    };
+    assert.equal(shownAfter("compositionstart", "a", 4999), "");
+    assert.equal(shownAfter("compositionupdate", "b", 1), "ab");
+    assert.equal(shownAfter("compositionupdate", "c", 100), "ab");
+    assert.equal(shownAfter("compositionend", "d", 100), "abcd");
+});
+
 test("an outdated state is not written", () => {
     const editor = editorOf(doc("one"));
     const old = editor.state;
