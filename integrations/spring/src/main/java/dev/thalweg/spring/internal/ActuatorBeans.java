@@ -73,7 +73,7 @@ public final class ActuatorBeans {
         /* With show-values, Actuator hides nothing by itself. */
         @Bean
         SanitizingFunction thalwegSecrets(ThalwegProperties properties) {
-            return data -> data.getValue() instanceof String value && properties.isSecret(value)
+            return data -> data.getValue() instanceof String value && properties.revealsSecret(value)
                     ? data.withSanitizedValue() : data;
         }
     }

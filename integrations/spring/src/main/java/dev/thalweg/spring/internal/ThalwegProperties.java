@@ -45,9 +45,11 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     ThalwegProperties {
         requireResolved("tenant", tenant);
         requireResolved("key", key);
+        requireResolved("user", user);
         requireResolved("webhook-secret", webhookSecret);
         requireResolved("embedded.data", embedded.data());
         requireResolved("embedded.database.url", embedded.database().url());
+        requireResolved("embedded.database.username", embedded.database().username());
         requireResolved("embedded.database.password", embedded.database().password());
         requireOneService(url, embedded);
         if (tenant.isBlank()) {
@@ -143,11 +145,11 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
                 "Set it to " + expected + ", without a user or a query.");
     }
 
-    /** Returns whether a value is one of the secrets, whichever property or variable has it. */
-    boolean isSecret(String value) {
-        return !value.isEmpty() && (value.equals(key) || value.equals(webhookSecret)
-                || value.equals(embedded.database().password())
-                || (value.equals(embedded.database().url()) && value.contains("password=")));
+    /** Returns whether a value contains a secret, as a command line or {@code SPRING_APPLICATION_JSON} does. */
+    boolean revealsSecret(String value) {
+        Database database = embedded.database();
+        return Stream.of(key, webhookSecret, database.password(), database.url().contains("password=") ? database.url() : "")
+                .anyMatch(secret -> !secret.isEmpty() && value.contains(secret));
     }
 
     @Override

@@ -40,6 +40,7 @@ class RemoteApplicationTest {
         service = EmbeddedService.builder().inMemory().port(0).tenant("acme", KEY).start();
         context = SpringApplication.run(TestApplication.class, "--server.port=0", "--server.servlet.context-path=/app",
                 "--thalweg.url=" + service.address(), "--KEY_OF_PRODUCTION=" + KEY, "--thalweg.path=/live",
+                "--command.line=java -jar app.jar --thalweg.key=" + KEY,
                 "--thalweg.public-url=/documents", "--thalweg.webhook-secret=whsec_" + SECRET_TEXT);
         port = context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     }

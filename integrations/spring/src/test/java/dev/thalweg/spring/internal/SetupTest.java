@@ -34,6 +34,7 @@ class SetupTest {
             tenant=a embedded.data=x url=http://127.0.0.1:1                      | thalweg.url and thalweg.embedded.data
             tenant=a url=http://127.0.0.1:1                                      | thalweg.key is not set
             tenant=a url=http://127.0.0.1:1 key=${MISSING}                       | thalweg.key refers to ${MISSING}
+            tenant=a embedded.in-memory=true user=${MISSING}                     | thalweg.user refers to ${MISSING}
             tenant=a url=127.0.0.1:1 key=hidden                                  | thalweg.url is '127.0.0.1:1'
             tenant=a url=http://ada:hidden@127.0.0.1:1 key=hidden                | without a user
             tenant=a url=http://127.0.0.1:1 key=hidden webhook-secret=hidden!    | thalweg.webhook-secret
