@@ -320,6 +320,11 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     }
 
     @Override
+    boolean hasStore() {
+        return stored != null;
+    }
+
+    @Override
     boolean hasPendingEdits() {
         return container.dirty();
     }

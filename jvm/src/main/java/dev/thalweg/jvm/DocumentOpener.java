@@ -21,6 +21,7 @@ import dev.thalweg.sync.internal.StoredDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -189,6 +190,10 @@ final class DocumentOpener {
         List<D> made = new ArrayList<>(1);
         made.add(maker.make(() -> documents.removeAll(made)));
         documents.addAll(made);
+        Duration closeTime = settings.service() instanceof LocalFirstService service ? service.closeTime() : null;
+        if (closeTime != null) {
+            made.get(0).closeTime(closeTime);
+        }
         return made.get(0);
     }
 

@@ -138,7 +138,8 @@ public abstract class Shared<T> implements AutoCloseable {
 
     /**
      * Sends the edits that are pending, for at most 5 seconds and not while disconnected, and closes this. Results that are still
-     * pending fail with a {@link ServiceException}. On the client's own thread, returns before that is done.
+     * pending fail with a {@link ServiceException}. On the client's own thread, returns before that is done. Clients of an
+     * embedded service wait for up to 30 seconds.
      */
     @Override
     public final void close() {

@@ -9,6 +9,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.sync.internal.StoredDocument;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the data types in it
  */
 public abstract class SharedDocument<T> extends Shared<T> {
-    /** For how long {@link #close} waits for acknowledgements, in milliseconds. */
-    private static final double CLOSE_MILLIS = 5_000;
-
     private final String id;
     private final List<UnsentEdit> unsent = new ArrayList<>();
     private @Nullable Consumer<? super UnsentEdit> unsentListener;
@@ -33,6 +31,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private @Nullable Consumer<? super T> lostListener;
     private final Listeners<Boolean> readOnlyListeners = new Listeners<>();
     private boolean disconnected;
+    /* For how long close() waits for acknowledgements. */
+    private Duration closeTime = Duration.ofSeconds(5);
 
     SharedDocument(JvmPlatform platform, String id, T value, Runnable onEnd) {
         super(platform, "document " + id, value, onEnd);
@@ -316,6 +316,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     abstract boolean hasPendingEdits();
 
+    abstract boolean hasStore();
+
     abstract boolean rejectsEdits();
 
     abstract boolean revert(boolean redo);
@@ -327,6 +329,10 @@ public abstract class SharedDocument<T> extends Shared<T> {
         done.run();
     }
 
+    final void closeTime(Duration time) {
+        closeTime = time;
+    }
+
     @Override
     final void flush(Runnable done) {
         List<Runnable> first = new ArrayList<>(List.of(() -> closeStore(done)));
@@ -335,7 +341,14 @@ public abstract class SharedDocument<T> extends Shared<T> {
                 first.remove(0).run();
             }
         };
-        Subscription timeout = platform().platform().timers().schedule(CLOSE_MILLIS, once);
+        Subscription timeout = platform().platform().timers().schedule((double) closeTime.toMillis(), () -> {
+            if (!ended() && !hasStore() && hasPendingEdits()) {
+                System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, "The last edits of "
+                        + name() + " may be lost: it was closed, and the service did not acknowledge them within "
+                        + closeTime.toMillis() + " ms");
+            }
+            once.run();
+        });
         Runnable finished = () -> {
             timeout.cancel();
             once.run();

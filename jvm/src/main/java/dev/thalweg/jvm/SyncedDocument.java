@@ -237,6 +237,11 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     @Override
+    boolean hasStore() {
+        return stored != null;
+    }
+
+    @Override
     boolean hasPendingEdits() {
         return open.isDirty();
     }

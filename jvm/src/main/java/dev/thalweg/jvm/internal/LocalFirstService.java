@@ -2,6 +2,8 @@ package dev.thalweg.jvm.internal;
 
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.sync.internal.Link;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** One client's access to a service without a URL that also has local-first documents. */
 public interface LocalFirstService extends ServiceFactory {
@@ -10,4 +12,9 @@ public interface LocalFirstService extends ServiceFactory {
 
     /** Returns the name that other clients see in the presence of a document, or an empty text. */
     String userName();
+
+    /** Returns for how long a document that is closed waits for acknowledgements, or null for the usual time. */
+    default @Nullable Duration closeTime() {
+        return null;
+    }
 }

@@ -59,11 +59,12 @@ public final class EmbeddedService implements AutoCloseable {
     private final ServiceSummaries summaries;
     private final Observers observers;
     private final Shutdown shutdown;
-    private final OwnClients clients = new OwnClients();
+    private final OwnClients clients;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
-            Shutdown shutdown) {
+            OwnClients clients, Shutdown shutdown) {
+        this.clients = clients;
         this.tenant = tenant;
         this.server = server;
         this.summaries = summaries;
@@ -175,8 +176,9 @@ public final class EmbeddedService implements AutoCloseable {
 
     /**
      * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. Listeners then
-     * get ten seconds to catch up. After that, the clients of this application send their last edits and are closed.
-     * Listeners are told of these edits, too, but cannot open documents any more. Further calls do nothing.
+     * get ten seconds to catch up. After that, the clients of this application send their last edits, each for up to 30
+     * seconds, and are closed. Listeners are told of these edits, too, but cannot open documents any more. Further calls
+     * do nothing.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
      */
@@ -235,12 +237,19 @@ public final class EmbeddedService implements AutoCloseable {
         private @Nullable String previousKey;
         private @Nullable Duration retention;
         private Duration listenerTime = Duration.ofSeconds(10);
+        private Duration closeTime = Duration.ofSeconds(30);
 
         private Builder() {}
 
         /** Sets how long a service that stops waits for its listeners. */
         Builder listenerTime(Duration time) {
             listenerTime = time;
+            return this;
+        }
+
+        /** Sets how long a document of the application waits for its edits to be stored when it is closed. */
+        Builder closeTime(Duration time) {
+            closeTime = time;
             return this;
         }
 
@@ -443,7 +452,7 @@ public final class EmbeddedService implements AutoCloseable {
                 }
                 ServiceParts parts = data.open(shutdown, settings.limits());
                 started = new EmbeddedService(tenant, parts.start(settings, retention, observers::deleted),
-                        parts.summaries(), observers, shutdown);
+                        parts.summaries(), observers, new OwnClients(closeTime), shutdown);
                 return started;
             } catch (StoreException | IOException e) {
                 throw new ServerException(String.valueOf(e.getMessage()), e);

@@ -1,8 +1,14 @@
 package dev.thalweg.embedded;
 
+import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.internal.LocalFirstService;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.sync.internal.Link;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -10,8 +16,37 @@ import java.util.function.Function;
 /** The clients that an embedded service has given to its application. Thread-safe. */
 final class OwnClients implements AutoCloseable {
     private final List<ThalwegClient> clients = new ArrayList<>();
+    private final Duration closeTime;
     private int pruneAt = 16;
     private boolean closed;
+
+    /** The access of one client. It usually has no store, so edits are lost if closing does not wait for them. */
+    private record Access(LocalFirstService service, Duration closeTime) implements LocalFirstService {
+        @Override
+        public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
+            service.create(documentId, summary, outcome);
+        }
+
+        @Override
+        public DocumentService open(String documentId) {
+            return service.open(documentId);
+        }
+
+        @Override
+        public Link.Transport transport(String name) {
+            return service.transport(name);
+        }
+
+        @Override
+        public String userName() {
+            return service.userName();
+        }
+    }
+
+    /** @param closeTime for how long a document that is closed waits until its edits are stored */
+    OwnClients(Duration closeTime) {
+        this.closeTime = closeTime;
+    }
 
     synchronized ThalwegClient open(Function<Platform, ServiceFactory> access) {
         if (closed) {
@@ -22,7 +57,8 @@ final class OwnClients implements AutoCloseable {
             clients.removeIf(OwnClients::isClosed);
             pruneAt = Math.max(16, 2 * clients.size());
         }
-        ThalwegClient client = ThalwegClient.at(access);
+        ThalwegClient client = ThalwegClient
+                .at(platform -> new Access((LocalFirstService) access.apply(platform), closeTime));
         clients.add(client);
         return client;
     }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.container.ConnectionState;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
@@ -22,6 +23,7 @@ import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerException;
+import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,8 +31,11 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
@@ -62,6 +67,61 @@ class EmbeddedServiceTest {
                     .<JsonValue>read(map -> map.get("ropes"))).isEqualTo(JsonValue.of(12));
             assertThat(text(get(ada.openText("plan")))).isEqualTo("tide");
         }
+    }
+
+    /* Disconnecting the remote client closes the documents, so the application's client must reconnect to send. */
+    @Test
+    void keepsTheLastEditsOfDocumentsThatRemoteClientsHaveOpen() throws Exception {
+        EmbeddedService first = builder().folder(folder).start();
+        try (ThalwegClient ada = remote(first, "ada"); first) {
+            ThalwegClient backend = first.client("backend");
+            SharedDocument<SharedMap> plan = get(backend.open("plan"));
+            SharedDocument<RichText> notes = get(backend.openText("notes"));
+            set(plan, "pumps");
+            SharedDocument<SharedMap> hers = get(ada.open("plan"));
+            SharedDocument<RichText> herNotes = get(ada.openText("notes"));
+            set(hers, "sails");
+            first.onEdit(edits -> {
+                if (edits.users().contains("ada")) {
+                    await().atMost(MINUTE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1))
+                            .until(() -> hers.connectionState() != ConnectionState.CONNECTED
+                                    && herNotes.connectionState() != ConnectionState.CONNECTED);
+                    plan.edit(map -> map.set("ropes", JsonValue.of(12)));
+                    notes.edit(text -> text.insert(0, "low "));
+                }
+            });
+            type(herNotes, "tide");
+            await().atMost(MINUTE).until(() -> text(notes).equals("tide"));
+        }
+        try (EmbeddedService second = builder().folder(folder).start()) {
+            ThalwegClient backend = second.client("backend");
+            assertThat(get(backend.open("plan")).<Boolean>read(map -> map.has("ropes"))).isTrue();
+            assertThat(text(get(backend.openText("notes")))).isEqualTo("low tide");
+        }
+    }
+
+    @Test
+    void warnsIfADocumentClosesBeforeItsEditsAreStored() throws Exception {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        ServerMonitor slowDisk = new ServerMonitor() {
+            @Override
+            public void editingLocalFirst(DocumentKey document, int events) {
+                get(released);
+            }
+        };
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(SharedDocument.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try (EmbeddedService service = builder().inMemory().closeTime(Duration.ofMillis(20))
+                .settings(all -> all.withMonitor(slowDisk)).start()) {
+            try (SharedDocument<RichText> notes = get(service.client("backend").openText("notes"))) {
+                notes.edit(text -> text.insert(0, "tide"));
+            }
+            released.complete(null);
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warnings).singleElement().asString().contains("document notes may be lost", "20 ms");
     }
 
     @Test
@@ -149,7 +209,7 @@ class EmbeddedServiceTest {
 
     @Test
     void forgetsClientsThatWereClosed() throws Exception {
-        try (EmbeddedService service = builder().inMemory().start(); OwnClients clients = new OwnClients()) {
+        try (EmbeddedService service = builder().inMemory().start(); OwnClients clients = new OwnClients(MINUTE)) {
             for (int i = 0; i < 20; i++) {
                 clients.open(service.server().access(DocumentAccess.reader("acme", "audit"))).close();
             }

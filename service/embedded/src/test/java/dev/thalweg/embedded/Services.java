@@ -23,7 +23,8 @@ final class Services {
     private Services() {}
 
     static EmbeddedService.Builder builder() {
-        return EmbeddedService.builder().tenant("acme", KEY).port(0).listenerTime(Duration.ofMinutes(2));
+        return EmbeddedService.builder().tenant("acme", KEY).port(0).listenerTime(Duration.ofMinutes(2))
+                .closeTime(Duration.ofMinutes(2));
     }
 
     static String token(String user, String document) {
