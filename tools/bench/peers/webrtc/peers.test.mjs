@@ -29,7 +29,8 @@ start("nsenter", ["--net", "--target", process.env.FAR_HOST, process.execPath, j
 
 function partition(cut) {
     partitioned = cut;
-    execFileSync("ip", ["link", "set", "p0", ...cut ? ["nomaster"] : ["master", "br0"]]);
+    // 0 disables the port, and 3 makes it forward. Outside of the bridge, it would deliver frames with its own address.
+    execFileSync("bridge", ["link", "set", "dev", "p0", "state", cut ? "0" : "3"]);
     if (cut) {
         forwarded.forEach((socket) => socket.destroy());
     }
