@@ -4,6 +4,7 @@ import { dirname, join, relative } from "node:path/posix";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ABSOLUTE = /^(?:[a-z][a-z0-9+.-]*:|\/)/i;
 
 /* Pages of the repository outside the folder docs, by their names on the site. */
 const PAGES = {
@@ -29,7 +30,7 @@ function linkTo(target, page) {
   return path && relative(dirname(page), path.replace(/^README\.md$/, "index.md")).replace(/^(?!\.)/, "./");
 }
 
-/** A plugin of markdown-it that adapts relative links between files of the repository to the site. */
+/** A plugin of markdown-it that adapts relative links and images between files of the repository to the site. */
 export function repositoryLinks(md) {
   md.core.ruler.push("repository-links", ({ tokens, env }) => {
     const page = env.relativePath ?? "";
@@ -37,9 +38,12 @@ export function repositoryLinks(md) {
     for (const { children } of tokens) {
       let unlinked = false;
       for (const token of children ?? []) {
+        if (token.type === "image" && !folder.startsWith("docs") && !ABSOLUTE.test(token.attrGet("src"))) {
+          token.attrSet("src", join("..", folder, token.attrGet("src")));
+        }
         if (token.type === "link_open") {
           const [, path, anchor = ""] = /^([^#]*)(#.*)?$/.exec(token.attrGet("href"));
-          const relativePath = path !== "" && !/^(?:[a-z][a-z0-9+.-]*:|\/)/i.test(path);
+          const relativePath = path !== "" && !ABSOLUTE.test(path);
           const link = relativePath ? linkTo(join(folder, path), page) : path;
           unlinked = link === undefined;
           if (!unlinked) {
