@@ -90,7 +90,7 @@ public final class JsUndo {
                 : null;
         if (tracked == null) {
             throw new IllegalArgumentException(
-                    "maps, directories, cells, counters, OR-maps and strings can be undone, nothing else");
+                    "maps, directories, cells, counters, OR-maps, strings, trees and matrices can be undone, nothing else");
         }
         return tracked;
     }
