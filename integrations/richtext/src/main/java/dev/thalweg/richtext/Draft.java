@@ -31,6 +31,13 @@ final class Draft {
         return draft;
     }
 
+    /** Inserts the type and the content of a block. */
+    static Draft copy(Block block, List<Container> path) {
+        Draft draft = new Draft(null, Attributes.without(block.marker, Schema.IN), path);
+        block.runs.forEach(run -> draft.runs.add(new Run(run.text(), run.attributes())));
+        return draft;
+    }
+
     boolean isCode() {
         return "codeBlock".equals(Attributes.string(marker, Schema.BLOCK));
     }

@@ -142,7 +142,7 @@ record MarkdownInline(boolean tags, boolean oneLine) {
             Node node = value instanceof JsonObject link
                     ? new Link(Attributes.string(link, "href", ""), Attributes.string(link, "title"))
                     : name.equals("bold") ? new StrongEmphasis("**")
-                            : name.equals("italic") ? new Emphasis() : new Strikethrough("~~");
+                            : name.equals("italic") ? new Emphasis("*") : new Strikethrough("~~");
             parent.appendChild(node);
             spans(content, node);
         }

@@ -104,7 +104,8 @@ final class Revision {
     /** Returns the blocks that the text is to have. */
     List<Draft> drafts() {
         Set<Block> moved = new HashSet<>(moves.values());
-        for (Group group : groups) {
+        for (int i = 0; i < groups.size(); i++) {
+            Group group = groups.get(i);
             if (!group.revised().isEmpty()) {
                 while (!revised.get(nextRevised).equals(group.revised().getFirst())) {
                     insert(revised.get(nextRevised++));
@@ -113,7 +114,7 @@ final class Revision {
             }
             if (group.stored().isEmpty()) {
                 // If the revision changes a block that somebody has deleted since, the block returns.
-                if (!isUnchanged(group)) {
+                if (!isUnchanged(group) || remainsAlone(i)) {
                     group.revised().forEach(this::insert);
                 }
                 continue;
@@ -121,6 +122,7 @@ final class Revision {
             while (!stored.get(nextStored).equals(group.stored().getFirst())) {
                 keepNext();
             }
+            int before = drafts.size();
             if (!group.revised().isEmpty()) {
                 merge(group);
             } else if (!moved.contains(group.stored().getFirst())
@@ -128,18 +130,32 @@ final class Revision {
                 // Somebody has typed in a block that the revision deletes.
                 group.stored().forEach(block -> drafts.add(Draft.keep(block, block.path)));
             }
-            for (Block last = group.stored().getLast(); !stored.get(nextStored++).equals(last);) {
-                Block between = stored.get(nextStored);
-                if (omitted.contains(between) && between.hasUnknownContent()) {
-                    drafts.add(Draft.keep(between, between.path));
-                }
-            }
+            skipStored(group.stored().getLast(), drafts.size() > before);
         }
         revised.subList(nextRevised, revised.size()).forEach(this::insert);
         while (nextStored < stored.size()) {
             keepNext();
         }
         return withoutNeedlessRepairs(withOmittedInPlace());
+    }
+
+    /* The empty paragraph that only the original has before an item's image is needed when the rest of the item goes. */
+    private boolean remainsAlone(int index) {
+        Block original = groups.get(index).original().getFirst();
+        List<Container> path = groups.get(index).revised().getFirst().path;
+        return original.isBlank() && !path.isEmpty() && index + 1 < groups.size()
+                && groups.get(index + 1).original().getFirst().path.equals(original.path)
+                && (nextRevised == revised.size() || Container.shared(path, revised.get(nextRevised).path) < path.size());
+    }
+
+    /* An unknown block between blocks that were merged cannot stay in its place, so it is copied after them. */
+    private void skipStored(Block last, boolean merged) {
+        while (!stored.get(nextStored++).equals(last)) {
+            Block between = stored.get(nextStored);
+            if (omitted.contains(between) && between.hasUnknownContent()) {
+                drafts.add(merged ? Draft.copy(between, drafts.getLast().path) : Draft.keep(between, between.path));
+            }
+        }
     }
 
     private String text(List<Block> blocks) {
@@ -176,10 +192,7 @@ final class Revision {
                         .shared(drafts.getLast().path, path)) {
             keepNext();
         }
-        Block source = moves.getOrDefault(block, block);
-        Draft draft = new Draft(null, Attributes.without(source.marker, Schema.IN), path);
-        source.runs.forEach(run -> draft.runs.add(new Run(run.text(), run.attributes())));
-        drafts.add(draft);
+        drafts.add(Draft.copy(moves.getOrDefault(block, block), path));
     }
 
     private boolean isOmitted(Draft draft) {

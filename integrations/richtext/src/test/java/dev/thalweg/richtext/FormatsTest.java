@@ -167,6 +167,7 @@ class FormatsTest {
     void markdownUsesHtmlWhereItsSyntaxFails() {
         assertThat(RichTexts.toMarkdown(html("<p><b>Note: </b>go</p><p><b>Note:</b>go</p>")))
                 .isEqualTo("**Note:** go\n\n<strong>Note:</strong>go\n");
+        assertThat(RichTexts.toMarkdown(html("<p><b>a</b></p><p><i>b</i>c</p>"))).isEqualTo("**a**\n\n*b*c\n");
         String merged = "<table><tr><td colspan=\"2\"><p>a</p></td></tr><tr><td><p>b</p></td><td><p>c</p></td></tr></table>\n";
         assertThat(RichTexts.toMarkdown(html(merged))).isEqualTo(merged);
         assertThat(RichTexts.toHtml(markdown(merged))).isEqualTo(merged);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -78,8 +79,9 @@ class RandomRevisionsTest {
 
     private static void assertShows(Format format, CollaborativeText text, List<TextEdit> expected, String what) {
         List<Block> actual = BlockReader.read(text.contents());
-        // An unknown block that a revision has emptied is no longer exported.
-        boolean blanks = actual.stream().noneMatch(block -> block.isBlank() && block.hasUnknownContent());
+        // Empty unknown blocks are not exported, and an item may then get an empty paragraph in their place.
+        boolean blanks = Stream.concat(actual.stream(), BlockReader.read(expected).stream())
+                .noneMatch(block -> block.isBlank() && block.hasUnknownContent());
         assertThat(outline(format, actual, blanks)).as("%s", what)
                 .isEqualTo(outline(format, BlockReader.read(expected), blanks));
         assertThat(formatting(format, actual)).as(what).isEqualTo(formatting(format, BlockReader.read(expected)));

@@ -168,6 +168,24 @@ class RevisionTest {
     }
 
     @Test
+    void anUnknownBlockBetweenJoinedParagraphsFollowsThem() {
+        append("call the\n", "{}");
+        append("\uFFFC", "{'$block':'video'}");
+        append("\nferry office\n", "{}");
+        RichTexts.setMarkdown(text, "call the ferry office");
+        assertThat(text.contents()).containsExactly(new Insert("call the ferry office\n"),
+                new Insert("\uFFFC", attributes("{'$block':'video'}")), new Insert("\n"));
+    }
+
+    @Test
+    void anItemOutlivesItsOnlyInlineImage() {
+        append("\uFFFC", "{'$block':'paragraph','$in':[{'type':'bulletList'},{'type':'listItem'}]}");
+        append("\uFFFC", "{'$embed':'image','$.src':'/a.png'}");
+        RichTexts.setHtml(text, "<ul><li></li></ul>");
+        assertThat(RichTexts.toHtml(text)).isEqualTo("<ul><li><p></p></li></ul>\n");
+    }
+
+    @Test
     void plainTextGetsMarkersOnlyWhereItNeedsThem() {
         append("one \r\ntwo\nsix", "{}");
         RichTexts.setMarkdown(text, "one\n\n# two\n\nten");
