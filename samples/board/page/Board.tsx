@@ -1,5 +1,5 @@
 import { DragDropContext, Draggable, Droppable, type DropResult } from "@hello-pangea/dnd";
-import { memo, useEffect, useState } from "react";
+import { memo, useEffect, useState, type KeyboardEvent as KeyEvent } from "react";
 import { SharedString, Tree } from "thalweg/full";
 import { useDocument, usePresence, useStatus, useTree, useValue, type Status } from "thalweg/react";
 import { storeOf, type BoardInfo, type User } from "./api";
@@ -8,7 +8,9 @@ import { Avatar, Form, Notice, Title } from "./parts";
 import { configuration, findCard, schema, type Board, type BoardDocument, type Card, type Column } from "./schema";
 import { ShareDialog } from "./Share";
 
-export function BoardPage({ user, info, cardId, refresh }: { user: User; info: BoardInfo; cardId?: string; refresh: () => void }) {
+interface PageProps { user: User; info: BoardInfo; cardId?: string; refresh: () => void }
+
+export function BoardPage({ user, info, cardId, refresh }: PageProps) {
     const doc = useDocument(info.id, schema, { store: storeOf(user) });
     const board = useTree(doc.initialObjects.board, configuration);
     const columns = useValue(board.columns);
@@ -35,7 +37,8 @@ export function BoardPage({ user, info, cardId, refresh }: { user: User; info: B
                 </main>}
             </Droppable>
         </DragDropContext>
-        {card && <CardDialog key={card.id} {...{ doc, card, readOnly }} name={user.name} onClose={() => (location.hash = `#/${info.id}`)} />}
+        {card && <CardDialog key={card.id} {...{ doc, card, readOnly }} name={user.name}
+            onClose={() => (location.hash = `#/${info.id}`)} />}
     </>;
 }
 
@@ -52,8 +55,10 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
 }
 
 function describe({ connectionState, dirty, stored, readOnly }: Status): string {
-    if (connectionState !== "connected") return !dirty ? "Offline" : stored ? "Offline, saved on this device" : "Offline, not saved yet";
-    return readOnly ? (dirty ? "View only, some edits are not saved" : "View only") : dirty ? "Saving…" : "Saved";
+    const online = connectionState === "connected";
+    if (!dirty) return !online ? "Offline" : readOnly ? "View only" : "Saved";
+    if (!online) return stored ? "Offline, saved on this device" : "Offline, not saved yet";
+    return readOnly ? "View only, some edits are not saved" : "Saving…";
 }
 
 function Header({ doc, info, online }: { doc: BoardDocument; info: BoardInfo; online: string[] }) {
@@ -80,7 +85,8 @@ function Header({ doc, info, online }: { doc: BoardDocument; info: BoardInfo; on
             <a className="button" href={`/api/boards/${info.id}/markdown`} download={`${info.title}.md`}>Export</a>
             {info.role === "OWNER" && <button className="primary" onClick={() => setSharing(true)}>Share</button>}
         </nav>
-        {!!status.replaced?.unsentEdits.length && <p role="alert">The board was loaded again, and some of your last edits are missing.</p>}
+        {!!status.replaced?.unsentEdits.length
+            && <p role="alert">The board was loaded again, and some of your last edits are missing.</p>}
         {sharing && <ShareDialog board={info} onClose={() => setSharing(false)} />}
     </header>;
 }
@@ -90,11 +96,13 @@ function Closed({ doc }: { doc: BoardDocument }) {
 }
 
 interface Item { doc: BoardDocument; index: number; readOnly: boolean }
+interface ColumnProps extends Item { column: Column; visitors: (card: string) => string; remove: () => void }
 
-function ColumnView({ doc, column, index, readOnly, visitors, remove }: Item & { column: Column; visitors: (card: string) => string; remove: () => void }) {
+function ColumnView({ doc, column, index, readOnly, visitors, remove }: ColumnProps) {
     const title = useValue(column, () => column.title);
     const cards = useValue(column.cards);
-    const add = ({ title }: Record<string, string>) => column.cards.insertAtEnd({ title, description: doc.create(SharedString).handle, images: [] });
+    const add = ({ title }: Record<string, string>) =>
+        column.cards.insertAtEnd({ title, description: doc.create(SharedString).handle, images: [] });
     return <Draggable draggableId={column.id} index={index} isDragDisabled={readOnly}>{(drag) =>
         <section className="column" aria-label={title} ref={drag.innerRef} {...drag.draggableProps}>
             <div className="heading">
@@ -105,11 +113,14 @@ function ColumnView({ doc, column, index, readOnly, visitors, remove }: Item & {
             </div>
             <Droppable droppableId={column.id} type="card">{(list) =>
                 <div className="cards" ref={list.innerRef} {...list.droppableProps}>
-                    {cards.map((card, at) => <CardView key={card.id} {...{ doc, card, readOnly }} index={at} visitors={visitors(card.id)} />)}
+                    {cards.map((card, at) =>
+                        <CardView key={card.id} {...{ doc, card, readOnly }} index={at} visitors={visitors(card.id)} />)}
                     {list.placeholder}
                 </div>}
             </Droppable>
-            {!readOnly && <Form action={add}><input name="title" required maxLength={200} aria-label="New card" placeholder="+ Add a card" /></Form>}
+            {!readOnly && <Form action={add}>
+                <input name="title" required maxLength={200} aria-label="New card" placeholder="+ Add a card" />
+            </Form>}
         </section>}
     </Draggable>;
 }
@@ -118,9 +129,15 @@ function ColumnView({ doc, column, index, readOnly, visitors, remove }: Item & {
 const CardView = memo(({ doc, card, index, readOnly, visitors }: Item & { card: Card; visitors: string }) => {
     const { title, cover } = useValue(card, () => ({ title: card.title, cover: card.images[0] }));
     const open = () => (location.hash = `#/${doc.id}/${card.id}`);
+    function onKeyDown(event: KeyEvent) {
+        // During a drag, the key is already handled. Without preventDefault, it would press a button of the dialog.
+        if (event.key !== "Enter" || event.defaultPrevented) return;
+        event.preventDefault();
+        open();
+    }
     return <Draggable draggableId={card.id} index={index} isDragDisabled={readOnly}>{(drag) =>
         <div className="card" role="button" tabIndex={0} ref={drag.innerRef} {...drag.draggableProps} {...drag.dragHandleProps}
-            onClick={open} onKeyDown={(event) => event.key === "Enter" && !event.defaultPrevented && (event.preventDefault(), open())}>
+            onClick={open} onKeyDown={onKeyDown}>
             {cover && <Picture doc={doc} handle={cover} alt="" />}
             <p>{title}</p>
             {visitors && [...new Set(visitors.split(" "))].map((name) => <Avatar key={name} name={name} />)}

@@ -16,7 +16,8 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
     async function attach({ image }: Record<string, unknown>) {
         const file = image as File;
         if (file.size > MAX_IMAGE_BYTES) throw new Error(`${file.name} is larger than ${MAX_IMAGE_BYTES / 1e6} MB.`);
-        await createImageBitmap(file).catch(() => Promise.reject(new Error(`${file.name} is not an image that this browser can show.`)));
+        await createImageBitmap(file)
+            .catch(() => Promise.reject(new Error(`${file.name} is not an image that this browser can show.`)));
         card.images.insertAtEnd(await doc.uploadBlob(new Uint8Array(await file.arrayBuffer())));
     }
     function remove() {
@@ -32,7 +33,8 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
         </figure>)}</div>
         {!readOnly && <footer>
             <Form action={attach}><label className="button">Attach an image
-                <input name="image" type="file" accept="image/*" onChange={({ target }) => target.files?.length && target.form?.requestSubmit()} />
+                <input name="image" type="file" accept="image/*"
+                    onChange={({ target }) => target.files?.length && target.form?.requestSubmit()} />
             </label></Form>
             <button className="danger" onClick={remove}>Delete card</button>
         </footer>}
@@ -41,7 +43,10 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
 
 function Description({ doc, text, name, readOnly }: Props & { text: SharedString }) {
     const editor = useEditor({
-        extensions: [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text, container: doc, user: { name, color: colorOf(name) } })],
+        extensions: [
+            StarterKit.configure({ undoRedo: false }),
+            Collaboration.configure({ text, container: doc, user: { name, color: colorOf(name) } }),
+        ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
     }, [text]);
     return <div className="description">

@@ -33,16 +33,21 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
         await refresh();
         location.hash = `#/${id}`;
     }
+    async function find({ query }: Record<string, string>) {
+        setSearch({ query, hits: await api("GET", `search?query=${encodeURIComponent(query)}`) });
+    }
     async function logOut() {
-        await clearStore(storeOf(user)).catch((error) => (error.status === 409 && confirm("Some edits are only on this device. Delete them?")
-            ? clearStore(storeOf(user), { force: true }) : Promise.reject(error)));
+        await clearStore(storeOf(user)).catch((error) => {
+            if (error.status !== 409 || !confirm("Some edits are only on this device. Delete them?")) throw error;
+            return clearStore(storeOf(user), { force: true });
+        });
         await api("POST", "logout");
         await refresh();
     }
     return <>
         <header><h1>Boards</h1><Avatar name={user.name} /><Form action={logOut}><button>Log out</button></Form></header>
         <main className="narrow">
-            <Form action={async ({ query }) => setSearch({ query, hits: await api("GET", `search?query=${encodeURIComponent(query)}`) })}>
+            <Form action={find}>
                 <input name="query" type="search" required aria-label="Search cards" placeholder="Search titles and descriptions" />
                 <button>Search</button>
             </Form>
@@ -53,7 +58,8 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
                 </a>)}
             </section>}
             <h2>Your boards</h2>
-            {user.boards.map(({ id, title, role }) => <a className="tile" key={id} href={`#/${id}`}><b>{title}</b> <small>{role.toLowerCase()}</small></a>)}
+            {user.boards.map(({ id, title, role }) =>
+                <a className="tile" key={id} href={`#/${id}`}><b>{title}</b> <small>{role.toLowerCase()}</small></a>)}
             <Form action={create}>
                 <input name="title" required maxLength={200} aria-label="New board" placeholder="Name of a new board" />
                 <button className="primary">Create</button>

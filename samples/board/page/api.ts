@@ -5,9 +5,10 @@ export interface User { name: string; boards: BoardInfo[] }
 /** Calls the backend. Throws its message if it refuses. */
 export async function api<T>(method: string, path: string, body?: object): Promise<T> {
     const form = body instanceof URLSearchParams;
+    const token = /XSRF-TOKEN=([^;]*)/.exec(document.cookie)?.[1] ?? "";
     const response = await fetch(`/api/${path}`, {
         method,
-        headers: { "X-XSRF-TOKEN": /XSRF-TOKEN=([^;]*)/.exec(document.cookie)?.[1] ?? "", ...(!form && { "Content-Type": "application/json" }) },
+        headers: { "X-XSRF-TOKEN": token, ...(!form && { "Content-Type": "application/json" }) },
         body: form ? body : JSON.stringify(body),
         signal: AbortSignal.timeout(30_000),
     }).catch(() => Promise.reject(new Error("This needs a connection to the server.")));

@@ -3,7 +3,9 @@ import { SchemaFactory, SharedTree, TreeViewConfiguration, type Container } from
 
 const sf = new SchemaFactory("board");
 /** The description is the handle of a SharedString, and the images are handles of blobs. */
-export class Card extends sf.object("Card", { id: sf.identifier, title: sf.string, description: sf.handle, images: sf.array(sf.handle) }) {}
+export class Card extends sf.object("Card", {
+    id: sf.identifier, title: sf.string, description: sf.handle, images: sf.array(sf.handle),
+}) {}
 export class Column extends sf.object("Column", { id: sf.identifier, title: sf.string, cards: sf.array(Card) }) {}
 export class Board extends sf.object("Board", { columns: sf.array(Column) }) {}
 
@@ -11,4 +13,5 @@ export const configuration = new TreeViewConfiguration({ schema: Board });
 export const schema = { initialObjects: { board: SharedTree } };
 export type BoardDocument = Container<typeof schema>;
 
-export const findCard = (board: Board, id?: string) => board.columns.flatMap(({ cards }) => [...cards]).find((card) => card.id === id);
+export const findCard = (board: Board, id?: string) =>
+    board.columns.flatMap(({ cards }) => [...cards]).find((card) => card.id === id);

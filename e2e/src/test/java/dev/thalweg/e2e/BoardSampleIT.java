@@ -10,6 +10,7 @@ import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
@@ -245,12 +246,15 @@ class BoardSampleIT {
         card(owner, "Test on phones").click();
         enter(owner.getByLabel("Card title"), "Test on tablets");
         button(owner, "Close").click();
+        assertThat(owner.getByLabel("Status")).hasText("Offline, saved on this device");
+        // The login expires while this edit is unsent.
+        owner.context().clearCookies();
     }
 
     private void receiveOfflineEdits() {
+        submitLogin(owner, "owner", "Log in");
         for (Page page : List.of(owner, editor, guest)) {
-            // Clients wait longer after each failed attempt.
-            page.locator("output.connected").waitFor(new Locator.WaitForOptions().setTimeout(120_000));
+            page.locator("output.connected").waitFor();
         }
         assertThat(editor.getByLabel("Status")).hasText("Saved");
         assertThat(column(guest, "Done")).containsText("Test on tablets");
@@ -264,11 +268,13 @@ class BoardSampleIT {
         assertCards(guest, "Later", "Plan the next one");
     }
 
-    private void changeAccess() {
+    private void changeAccess() throws IOException {
         button(owner, "Share").click();
         share("guest", "editor");
         addCard(guest, "To do", "From the phone");
         assertThat(card(editor, "From the phone")).isVisible();
+        guest.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+        check(guest, "phone-dark");
         button(owner, "Remove guest").click();
         assertThat(guest.getByRole(AriaRole.ALERT)).hasText("This board is not shared with you.");
         assertThat(editor.getByLabel("Online").getByRole(AriaRole.IMG)).hasCount(2);

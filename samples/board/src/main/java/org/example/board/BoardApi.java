@@ -40,7 +40,8 @@ class BoardApi {
 
     @PostMapping("/users")
     void register(@RequestBody NewUser user) {
-        Assert.isTrue(matches(user.username(), "[a-z0-9-]{2,30}"), "A name has 2 to 30 lowercase letters, digits or hyphens.");
+        Assert.isTrue(matches(user.username(), "[a-z0-9-]{2,30}"),
+                "A name has 2 to 30 lowercase letters, digits or hyphens.");
         Assert.isTrue(matches(user.password(), ".{8,64}"), "A password has 8 to 64 characters.");
         try {
             accounts.addUser(user.username(), user.password());
@@ -114,7 +115,8 @@ class BoardApi {
     /** Returns a board on which the user has at least a role. */
     private BoardInfo require(Principal user, String id, Role role) {
         return accounts.board(user.getName(), id).filter(board -> board.role().compareTo(role) <= 0)
-                .orElseThrow(() -> new ResponseStatusException(HttpStatus.FORBIDDEN, "This needs the role " + role + "."));
+                .orElseThrow(() ->
+                        new ResponseStatusException(HttpStatus.FORBIDDEN, "This needs the role " + role + "."));
     }
 
     private static String title(String title) {

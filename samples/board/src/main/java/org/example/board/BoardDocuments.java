@@ -32,7 +32,8 @@ class BoardDocuments {
 
     record Contents(TypedTree<Board> tree, DocumentObjects objects) {
         String description(Card card, Function<CollaborativeText, String> format) {
-            return objects.find(card.description(), SharedString.TYPE).map(SharedString::collaborative).map(format).orElse("");
+            return objects.find(card.description(), SharedString.TYPE)
+                    .map(SharedString::collaborative).map(format).orElse("");
         }
     }
 
@@ -63,7 +64,8 @@ class BoardDocuments {
                         .orElseThrow(() -> new IllegalArgumentException("There is no column " + columnTitle + "."));
                 SharedString description = board.objects().create(SharedString.TYPE);
                 RichTexts.setMarkdown(description.collaborative(), markdown);
-                column.array("cards", Card.class).add(new Card(cardId, title, board.objects().handle(description), List.of()));
+                column.array("cards", Card.class)
+                        .add(new Card(cardId, title, board.objects().handle(description), List.of()));
             });
             document.synced().join();
         }
@@ -74,7 +76,8 @@ class BoardDocuments {
     List<CardText> texts(String id) {
         return index.computeIfAbsent(id, key -> read(id, board -> board.tree().root().value().columns().stream()
                 .flatMap(column -> column.cards().stream())
-                .map(card -> new CardText(card.id(), card.title(), board.description(card, RichTexts::toPlainText))).toList()));
+                .map(card -> new CardText(card.id(), card.title(), board.description(card, RichTexts::toPlainText)))
+                .toList()));
     }
 
     @EventListener
@@ -90,7 +93,9 @@ class BoardDocuments {
                 for (Card card : column.cards()) {
                     String description = board.description(card, RichTexts::toMarkdown).strip();
                     out.append(heading("###", card.title())).append(description.isEmpty() ? "" : description + "\n\n");
-                    out.append(card.images().isEmpty() ? "" : "*Images, not exported: " + card.images().size() + "*\n\n");
+                    if (!card.images().isEmpty()) {
+                        out.append("*Images, not exported: " + card.images().size() + "*\n\n");
+                    }
                 }
             }
             return out.toString();
