@@ -5,6 +5,7 @@ import { TableKit } from "@tiptap/extension-table";
 import { StarterKit } from "@tiptap/starter-kit";
 import Quill from "quill";
 import "quill/dist/quill.snow.css";
+import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/quill";
 import * as tiptap from "thalweg/tiptap";
 import { connect, countWrites, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
@@ -294,6 +295,15 @@ globalThis.tests = {
         users[key] = { ...options, quill: edit(options, { theme: "snow" }) };
         users[key].quill.container.id = key;
     },
+    openPlaceholders() {
+        const text = new TextDocument("ada");
+        const [quill] = open(text, [
+            start(), { insert: M, attributes: { $embed: "mention", "$.label": "Cy" } }, { insert: "\u2028\n" }, ...block("", { $block: "horizontalRule" }),
+        ], { theme: "snow" });
+        users.ada = { text };
+        quill.setSelection(0);
+    },
+    storedText: () => plain(users.ada.text),
     type: (key, index, insert) => void users[key].quill.insertText(index, insert),
     store: (key, word, insert) => insertBefore(users[key].text, word, insert),
     synced: (key) => (users[key].session ?? users[key].container).synced(),

@@ -14,6 +14,7 @@ import java.util.UUID;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,24 @@ class CodeMirrorAndQuillIT {
 
         call("leave", "ada");
         assertThat(bob.locator(".thalweg-caret")).hasCount(0);
+    }
+
+    @Test
+    void quillsCaretPassesPlaceholders() throws IOException {
+        open("quill");
+        call("openPlaceholders");
+        page.keyboard().type("a");
+        // Past the mention, the line break, the end of the line, and the rule.
+        for (String key : List.of("b", "c")) {
+            press("ArrowRight", key);
+        }
+        press("ArrowRight", "ArrowRight");
+        page.keyboard().type("de");
+        Assertions.assertThat(call("storedText")).isEqualTo("\uFFFCa\uFFFCb\u2028c\n\uFFFC\n\uFFFCde\n");
+        for (int i = 0; i < 7; i++) {
+            press("Backspace");
+        }
+        Assertions.assertThat(call("storedText")).isEqualTo("\uFFFCa\uFFFCb\n");
     }
 
     private void press(String... keys) {
