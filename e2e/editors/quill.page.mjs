@@ -174,6 +174,12 @@ const examples = {
         text.collaborative().apply(block("("));
         same([quill.getText(), stored(text)], ["f()\n", block("f()")]);
     },
+    "an editor that loses its last line gets one, not two"({ texts: [text] }) {
+        const [quill] = open(text, [...block("ab", { $in: list("bulletList") }), ...block("", { $block: "heading" })]);
+        // Quill deletes all lines here.
+        quill.deleteText(1, 3, "user");
+        same([quill.getText(), plain(text)], ["\n", `${M}\n`]);
+    },
     "the caret stays in its block"({ texts: [text] }) {
         const [quill] = open(text, block("aa"));
         quill.setSelection(0);
@@ -281,6 +287,11 @@ function editsAlone({ texts: [text] }, random) {
             (each) => each.formatText(index, length, ...inline, "user"), (each) => each.formatLine(index, length, ...line, "user"),
         ]);
         [quill, alone].forEach(command);
+        if (alone.getLength() === 0) {
+            // Quill has lost its last line.
+            same([quill.getText(), plain(text)], ["\n", `${M}\n`], `step ${step}`);
+            return;
+        }
         same(shown(quill), shown(alone), `step ${step}, with ${JSON.stringify(stored(text))}`);
     }
 }

@@ -70,7 +70,7 @@ class Connection implements Collaboration {
     #missing: Delta;
     #composing = false;
     #writing = false;
-    /* Whether the next change of the editor is one that shows the text. */
+    /* Whether the next change with the source api shows the text. Later ones come from listeners. */
     #showing = false;
     #disabled = false;
 
@@ -101,7 +101,7 @@ class Connection implements Collaboration {
         this.#followRights();
         quill.update();
         // Unlike text-change, this event includes silent changes.
-        this.#on("editor-change", (event: string, change: Delta) => this.#editorChanged(event === "text-change" ? change : undefined));
+        this.#on("editor-change", (event, change, _before, source) => this.#editorChanged(event === "text-change" ? change : undefined, source));
         this.#on("composition-start", () => (this.#composing = true));
         this.#on("composition-end", () => {
             this.#composing = false;
@@ -120,7 +120,7 @@ class Connection implements Collaboration {
         return this.#binding.canRedo;
     }
 
-    #on(event: string, listener: (event: string, change: Delta) => unknown): void {
+    #on(event: string, listener: (event: string, change: Delta, before: Delta, source: string) => unknown): void {
         this.quill.on(event, listener);
         this.#ends.push(() => this.quill.off(event, listener));
     }
@@ -152,9 +152,10 @@ class Connection implements Collaboration {
         return range ? { anchor: position(range.index), head: position(range.index + range.length) } : undefined;
     }
 
-    #editorChanged(change: Delta | undefined): void {
+    #editorChanged(change: Delta | undefined, source: string): void {
         if (change && this.#showing) {
-            this.#showing = false;
+            // Before it, Quill may report as the user's that it has added the line which it lacked.
+            this.#showing = source !== "api";
             return;
         }
         if (change) {
