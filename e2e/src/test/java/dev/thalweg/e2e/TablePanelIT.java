@@ -28,8 +28,8 @@ class TablePanelIT {
         try (StaticServer host = StaticServer.of(SITE)) {
             String address = host.address("/local.html?target=" + target);
             Page page = browser.visit(address, STILL);
-            assertThat(panel(page)).hasAttribute("data-target", target);
             state(page, "alike");
+            assertThat(panel(page)).hasAttribute("data-target", target);
             Locator a = copy(page, "a");
             Locator b = copy(page, "b");
 
