@@ -233,6 +233,27 @@ test("a cursor appears in the text that its user is in, also in an editor that i
     await until(() => carets(others[1]) === "");
 });
 
+test("an editor becomes read-only and hides cursors when its document is closed", async (t) => {
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    const open = (name) => service.client(name).open("text", { initialObjects: { text: SharedString } },
+        { initialize: ({ text }) => setInitialContent(text, doc("one")) });
+    const [ada, bob] = [await open("ada"), await open("bob")];
+    // Like a real view, this evaluates the properties only in updates.
+    let shown;
+    const watch = new Plugin({ view: () => ({ update({ state }) {
+        const { editable, decorations } = state.plugins[0].props;
+        shown = `editable ${editable()}, cursors ${decorations(state).find().length}`;
+    } }) });
+    const editor = new Editor({ text: bob.initialObjects.text, container: bob }, { plugins: [watch] });
+    new Editor({ text: ada.initialObjects.text, container: ada, user: { name: "Ada" } }).at("on|e");
+    await until(() => shown === "editable true, cursors 1");
+
+    bob.dispose();
+    await until(() => shown === "editable false, cursors 0");
+    assertDocument(editor.type("X").doc, doc("one"));
+});
+
 test("mistakes in the set-up are named", () => {
     assert.throws(() => collaboration({ text: "one" }), { code: "argument", message: /was one$/ });
     const line = new Schema({ nodes: { doc: { content: "text*" }, text: {} } });

@@ -19,6 +19,7 @@ export interface EditedContainer {
     readonly presence: Presence;
     readonly disposed: boolean;
     onReadOnlyChanged(listener: (readOnly: boolean) => void): () => void;
+    on(event: "closed", listener: () => void): () => void;
 }
 
 /** The options of all editor bindings. */
@@ -94,6 +95,10 @@ export class Binding {
         const rights = container ?? session;
         if (rights) {
             this.#ends.push(rights.onReadOnlyChanged(() => editor.readOnlyChanged()));
+        }
+        if (container) {
+            // A closed document refuses edits, although the user's rights have not changed.
+            this.#ends.push(container.on("closed", () => editor.readOnlyChanged()));
         }
         this.#listen("compositionstart", () => {
             this.#composed = false;

@@ -1,7 +1,7 @@
 // The selections of other users, over the presence of a service document or of a local-first session.
 
-import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, JsonValue, Session } from "../thalweg-local.js";
+import type { EditedContainer } from "./binding.js";
 import { isObject } from "./blocks.js";
 import { hash, randomId } from "./hash.js";
 import { safeColor } from "./safe.js";
@@ -54,7 +54,7 @@ function remember(key: object, create: () => Channel): Channel {
     return channel;
 }
 
-export function presenceChannel(container: { readonly presence: Presence; readonly disposed: boolean }): Channel {
+export function presenceChannel(container: EditedContainer): Channel {
     return remember(container, () => {
         const { presence } = container;
         const latest = presence.workspace(NAMESPACE).latest(NAME);
@@ -76,6 +76,7 @@ export function presenceChannel(container: { readonly presence: Presence; readon
                     presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === NAME && listener()),
                     presence.on("attendeeConnected", listener),
                     presence.on("attendeeDisconnected", listener),
+                    container.on("closed", listener),
                 ];
                 return () => ends.forEach((end) => end());
             },
