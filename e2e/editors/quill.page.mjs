@@ -1,5 +1,5 @@
 // The page of CodeMirrorAndQuillIT for Quill.
-import { Editor, generateJSON } from "@tiptap/core";
+import { Editor } from "@tiptap/core";
 import { Mention } from "@tiptap/extension-mention";
 import { TableKit } from "@tiptap/extension-table";
 import { StarterKit } from "@tiptap/starter-kit";
@@ -188,8 +188,8 @@ const examples = {
     },
     async "Quill and Tiptap edit one text"({ texts, settle }) {
         const extensions = [StarterKit.configure({ undoRedo: false }), TableKit, Mention];
-        tiptap.setInitialContent(texts[0], generateJSON(`<h2>Plan</h2><ol><li><p>one</p></li><li><p>two</p></li></ol>
-            <table><tr><td>left</td><td>right</td></tr></table><p><span data-type="mention" data-id="u7"></span> <b>go</b></p>`, extensions), extensions);
+        tiptap.setInitialContent(texts[0], `<h2>Plan</h2><ol><li><p>one</p></li><li><p>two</p></li></ol>
+            <table><tr><td>left</td><td>right</td></tr></table><p><span data-type="mention" data-id="u7"></span> <b>go</b></p>`, extensions);
         await settle();
         const editor = new Editor({ extensions: [...extensions, tiptap.Collaboration.configure({ text: texts[0] })] });
         const quill = edit({ text: texts[1] });

@@ -1,6 +1,6 @@
 // Concurrent edits of two users, on both kinds of text and in both orders. docs/editors/prosemirror.md names the results.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { getSchema } from "@tiptap/core";
 import { deleteSelection, joinBackward, setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
 import { sinkListItem } from "@tiptap/pm/schema-list";
@@ -9,6 +9,9 @@ import StarterKit from "@tiptap/starter-kit";
 import { setInitialContent, undo } from "thalweg/prosemirror";
 import { bold, cell, doc, h, item, list, mention, p, quote, schema, table } from "./documents.mjs";
 import { assertDocument, Editor, kinds } from "./replicas.mjs";
+
+// A pause of a busy machine would divide the edits of a scenario into several undo steps.
+mock.method(Date, "now", () => 1000);
 
 const { nodes, marks } = schema;
 const heading = (state, dispatch) => setBlockType(state.schema.nodes.heading, { level: 2 })(state, dispatch);
