@@ -232,7 +232,8 @@ class BoardSampleIT {
         addCard(editor, "Later", "Plan the next one");
         card(editor, "Plan the next one").click();
         editor.getByLabel("Description").pressSequentially("Written offline");
-        editor.getByLabel("Attach an image").setInputFiles(Path.of(System.getProperty("thalweg.root"), "docs/console.png"));
+        editor.getByLabel("Attach an image")
+                .setInputFiles(Path.of(System.getProperty("thalweg.root"), "docs/console.png"));
         awaitImage(editor.getByAltText("Image 1"));
         button(editor, "Close").click();
         assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
@@ -292,7 +293,8 @@ class BoardSampleIT {
         assertThat(owner.getByRole(AriaRole.LISTITEM).last()).containsText("owner");
         owner.getByLabel("Role").selectOption(role.equals("editor") ? "EDITOR" : "VIEWER");
         enter(owner.getByLabel("Name of the user"), name);
-        assertThat(owner.getByRole(AriaRole.LISTITEM).filter(new Locator.FilterOptions().setHas(owner.getByLabel("Remove " + name)))
+        assertThat(owner.getByRole(AriaRole.LISTITEM)
+                .filter(new Locator.FilterOptions().setHas(owner.getByLabel("Remove " + name)))
                 .locator("small")).hasText(role);
         assertThat(owner.getByLabel("Name of the user")).isEmpty();
     }
@@ -300,7 +302,8 @@ class BoardSampleIT {
     /** Calls the REST API as a script would; with a body, by POST. */
     private HttpResponse<String> request(String user, String path, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + "api/" + path))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
+                .header("Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
                 .header("Content-Type", "application/json").timeout(Duration.ofMinutes(1));
         if (body != null) {
             request.POST(HttpRequest.BodyPublishers.ofString(body));
@@ -368,6 +371,7 @@ class BoardSampleIT {
     }
 
     private static void screenshot(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/board-" + name + ".png")));
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/board-" + name + ".png")));
     }
 }

@@ -35,7 +35,8 @@ class ModulePathIT {
             "service/embedded", "embedded", "integrations/jackson", "jackson");
     /** The jars that the backend's modules depend on. */
     private static final Pattern LIBRARIES = Pattern
-            .compile("(vertx|netty|sqlite-jdbc|nimbus-jose-jwt|postgresql|jackson-(core|databind|annotations))-.*\\.jar");
+            .compile(
+                    "(vertx|netty|sqlite-jdbc|nimbus-jose-jwt|postgresql|jackson-(core|databind|annotations))-.*\\.jar");
     private static final String VISITED = "Visit[name=Ada, day=2027-03-01] [Weir]";
 
     @TempDir
@@ -89,7 +90,8 @@ class ModulePathIT {
             if (Files.isDirectory(built)) {
                 // The build has not packaged it. Without a manifest, the name of the file is that of the module.
                 Path jar = folder.resolve(module + ".jar");
-                tool("jar", List.of("--create", "--no-compress", "--file", jar.toString(), "-C", built.toString(), "."));
+                tool("jar",
+                        List.of("--create", "--no-compress", "--file", jar.toString(), "-C", built.toString(), "."));
                 built = jar;
             }
             assertThat(ModuleFinder.of(built).find(module)).as(built.toString()).isPresent();

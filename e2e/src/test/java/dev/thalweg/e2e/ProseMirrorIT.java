@@ -119,7 +119,8 @@ class ProseMirrorIT {
         for (int i = 0; i < 16; i++) {
             keyboard.press("Control+y");
         }
-        page.waitForFunction("() => !shown().includes(' but ') && shown().includes('two日本!') && shown().includes('six')");
+        page.waitForFunction(
+                "() => !shown().includes(' but ') && shown().includes('two日本!') && shown().includes('six')");
 
         page.evaluate("() => { ada.editor.destroy(); ada.open(true); ada.writes = 0; }");
         assertThat(page.locator("#bob .thalweg-caret")).hasCount(0);

@@ -221,7 +221,8 @@ sealed interface ValueShape {
         public JsonValue encodePresent(Object value, String what, int depth) {
             for (Map.Entry<String, OfRecord<?>> variant : variants.entrySet()) {
                 if (variant.getValue().type.isInstance(value)) {
-                    return variant.getValue().write(JsonObject.builder().put(TAG, variant.getKey()), value, what, depth);
+                    return variant.getValue().write(JsonObject.builder().put(TAG, variant.getKey()), value, what,
+                            depth);
                 }
             }
             throw new IllegalArgumentException(what + " must be one of " + variants.keySet() + ", was " + value);

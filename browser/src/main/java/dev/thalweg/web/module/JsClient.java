@@ -279,7 +279,8 @@ public final class JsClient {
         ContainerServices plain = new ContainerServices(
                 memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
-        boolean wanted = Js.missing(summaries) ? summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
+        boolean wanted = Js.missing(summaries)
+                ? summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
                 : truthy(summaries);
         return wanted ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;
     }

@@ -103,7 +103,8 @@ public final class JsInMemory {
               });""")
     private static native JSObject load(String file, MemoryModule.Scheduler scheduler);
 
-    @JSBody(params = {"loading", "request", "reply"}, script = "loading.then(function(port) { port(request, reply); });")
+    @JSBody(params = {"loading", "request",
+        "reply"}, script = "loading.then(function(port) { port(request, reply); });")
     private static native void send(JSObject loading, String request, MemoryPort.Reply reply);
 
     @JSBody(params = {"loading", "task"}, script = "loading.then(function() { task(); });")

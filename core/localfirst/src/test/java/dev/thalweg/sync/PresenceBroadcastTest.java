@@ -145,7 +145,8 @@ class PresenceBroadcastTest {
         List<Client> clients = new ArrayList<>(List.of(ada, bob, cy));
         for (int step = 0; step < 5000; step++) {
             now += random.nextInt(2);
-            clients.get(random.nextInt(clients.size())).set("n" + random.nextInt(2), "k" + random.nextInt(4), "" + step);
+            clients.get(random.nextInt(clients.size())).set("n" + random.nextInt(2), "k" + random.nextInt(4),
+                    "" + step);
             if (random.nextInt(50) == 0) {
                 clients.add(new Client("peer" + step));
                 clients.remove(random.nextInt(clients.size())).connection.leave();

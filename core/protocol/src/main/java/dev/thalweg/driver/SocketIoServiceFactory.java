@@ -42,7 +42,8 @@ public final class SocketIoServiceFactory implements ServiceFactory {
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
         RestClient rest = new RestClient(platform.http(), endpoint.tenant(), new Tokens(
-                (request, token) -> creationToken(request, documentId, token), platform.timers(), endpoint.tenant(), ""));
+                (request, token) -> creationToken(request, documentId, token), platform.timers(), endpoint.tenant(),
+                ""));
         JsonObject.Builder body = JsonObject.builder();
         if (!documentId.isEmpty()) {
             body.put("id", documentId);

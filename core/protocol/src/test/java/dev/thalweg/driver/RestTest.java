@@ -70,7 +70,8 @@ class RestTest {
         }
         strict.create("mine", SummaryNode.Tree.EMPTY, new Result<>());
         assertThat(machine.requests).singleElement().satisfies(
-                exchange -> assertThat(exchange.request.headers()).containsEntry("Authorization", "Basic token of mine"));
+                exchange -> assertThat(exchange.request.headers()).containsEntry("Authorization",
+                        "Basic token of mine"));
     }
 
     @Test

@@ -93,7 +93,8 @@ final class BlockMatch {
             end = i + 1;
             if (j != Diff.NONE) {
                 Range split = parts(one.get(i), other, j, inverse);
-                Range joined = split.to() - split.from() > 1 ? new Range(i, end) : parts(other.get(j), one, i, matching);
+                Range joined = split.to() - split.from() > 1 ? new Range(i, end)
+                        : parts(other.get(j), one, i, matching);
                 links.add(new Link(joined.from(), joined.to(), split.from(), split.to()));
                 end = joined.to();
             }

@@ -97,7 +97,8 @@ final class HtmlReader {
             case "img" -> embed("image", values(element, "src", "alt", "title", "width", "height"), context);
             case "p", "li" -> textBlock(element, outer, context);
             case "h1", "h2", "h3", "h4", "h5", "h6" -> textBlock(element, outer, context.in(
-                    Schema.marker(Schema.BLOCK, "heading", JsonObject.of("level", JsonValue.of(name.charAt(1) - '0')))));
+                    Schema.marker(Schema.BLOCK, "heading",
+                            JsonObject.of("level", JsonValue.of(name.charAt(1) - '0')))));
             case "hr" -> {
                 endBlock(outer);
                 add(Schema.marker(Schema.BLOCK, "horizontalRule", JsonObject.EMPTY), List.of());

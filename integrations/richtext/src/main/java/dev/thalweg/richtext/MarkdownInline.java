@@ -35,7 +35,8 @@ record MarkdownInline(boolean tags, boolean oneLine) {
         for (Run run : block.isBlank() ? List.<Run>of() : block.shownRuns()) {
             JsonObject marks = marks(run);
             if (run.embed().equals("image")) {
-                parts.add(new Run(Schema.MARKER, Attributes.merge(JsonObject.EMPTY, image(run.embedAttributes()), marks)));
+                parts.add(new Run(Schema.MARKER,
+                        Attributes.merge(JsonObject.EMPTY, image(run.embedAttributes()), marks)));
             } else {
                 divide(run.isMarker() ? run.label() : run.text().replace('\r', ' '), marks, parts);
             }

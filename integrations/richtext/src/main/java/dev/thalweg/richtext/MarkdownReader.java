@@ -94,7 +94,7 @@ final class MarkdownReader implements NodeRenderer {
         switch (node) {
             case Code code -> element("code", PRESERVE_SPACE, code.getLiteral());
             case Text text when text.getLiteral().contains("  ") || text.getLiteral().contains("\t") ->
-                element("span", PRESERVE_SPACE, text.getLiteral());
+                    element("span", PRESERVE_SPACE, text.getLiteral());
             case Text text -> context.getWriter().text(text.getLiteral());
             case HtmlInline html when isHtml(html.getLiteral(), false) -> context.getWriter().raw(html.getLiteral());
             case HtmlInline html -> context.getWriter().text(html.getLiteral());

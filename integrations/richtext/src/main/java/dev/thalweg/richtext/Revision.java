@@ -40,12 +40,14 @@ final class Revision {
         List<Block> expressible = format.expressible(stored);
         omitted = new HashSet<>(stored);
         expressible.forEach(omitted::remove);
-        @Nullable Link[] toRevised = new Link[original.size()];
+        @Nullable
+        Link[] toRevised = new Link[original.size()];
         for (Link link : BlockMatch.links(original, revised, format)) {
             Arrays.fill(toRevised, link.from(), link.to(), link);
             paths.revisedToOriginal.add(revised.get(link.otherFrom()).path, original.get(link.from()).path);
         }
-        @Nullable Link[] toStored = new Link[original.size()];
+        @Nullable
+        Link[] toStored = new Link[original.size()];
         for (Link link : BlockMatch.links(original, expressible, format)) {
             Arrays.fill(toStored, link.from(), link.to(), link);
             paths.originalToStored.add(original.get(link.from()).path, expressible.get(link.otherFrom()).path);
@@ -145,7 +147,8 @@ final class Revision {
         List<Container> path = groups.get(index).revised().getFirst().path;
         return original.isBlank() && !path.isEmpty() && index + 1 < groups.size()
                 && groups.get(index + 1).original().getFirst().path.equals(original.path)
-                && (nextRevised == revised.size() || Container.shared(path, revised.get(nextRevised).path) < path.size());
+                && (nextRevised == revised.size()
+                        || Container.shared(path, revised.get(nextRevised).path) < path.size());
     }
 
     /* An unknown block between blocks that were merged cannot stay in its place, so it is copied after them. */

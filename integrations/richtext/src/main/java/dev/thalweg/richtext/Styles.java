@@ -23,7 +23,8 @@ final class Styles {
                 int brace = rule.indexOf('{');
                 Matcher selector = CLASS.matcher(rule.substring(0, Math.max(brace, 0)).strip());
                 if (selector.matches()) {
-                    parse(rule.substring(brace + 1), classes.computeIfAbsent(selector.group(1), name -> new HashMap<>()));
+                    parse(rule.substring(brace + 1),
+                            classes.computeIfAbsent(selector.group(1), name -> new HashMap<>()));
                 }
             }
         }
@@ -44,7 +45,8 @@ final class Styles {
             int colon = declaration.indexOf(':');
             String name = declaration.substring(0, Math.max(colon, 0)).strip();
             if (PROPERTIES.contains(name) && declaration.length() < 200) {
-                style.put(name.replace("-line", ""), declaration.substring(colon + 1).replace("!important", "").strip());
+                style.put(name.replace("-line", ""),
+                        declaration.substring(colon + 1).replace("!important", "").strip());
             }
         }
     }

@@ -23,7 +23,8 @@ class ClientTest {
     private static final DocumentType<SharedString> TYPE = DocumentType
             .of(parts -> parts.object("text", SharedString.TYPE));
 
-    private static <T> void reviseWhileTyping(InMemoryService service, SharedDocument<T> backend, SharedDocument<T> user,
+    private static <T> void reviseWhileTyping(InMemoryService service, SharedDocument<T> backend,
+            SharedDocument<T> user,
             Function<T, CollaborativeText> text) throws Exception {
         backend.edit(root -> RichTexts.setMarkdown(text.apply(root), "Version 0\n\nNotes:"));
         backend.synced().get(1, MINUTES);
@@ -70,7 +71,8 @@ class ClientTest {
             service.client("backend").open("plan", TYPE).get(1, MINUTES)
                     .edit(string -> RichTexts.setMarkdown(string.collaborative(), "# Plan"));
             service.settled().get(1, MINUTES);
-            SharedDocument<SharedString> plan = service.client(JsonObject.of("id", JsonValue.of("eve")), List.of("doc:read"))
+            SharedDocument<SharedString> plan = service
+                    .client(JsonObject.of("id", JsonValue.of("eve")), List.of("doc:read"))
                     .open("plan", TYPE).get(1, MINUTES);
             service.settled().get(1, MINUTES);
             assertThatIllegalStateException()

@@ -160,7 +160,8 @@ class FormatsTest {
     @Test
     void markdownMayContainHtmlButOtherTagsAreText() {
         assertThat(RichTexts.toHtml(markdown("A List<String> in <title>, <u>so</u><br>~5 to ~7<!-- x -->\n\n<Name>")))
-                .isEqualTo("<p>A List&lt;String&gt; in &lt;title&gt;, <u>so</u><br>~5 to ~7</p>\n<p>&lt;Name&gt;</p>\n");
+                .isEqualTo(
+                        "<p>A List&lt;String&gt; in &lt;title&gt;, <u>so</u><br>~5 to ~7</p>\n<p>&lt;Name&gt;</p>\n");
     }
 
     @Test
@@ -190,7 +191,8 @@ class FormatsTest {
         append("b", "{'link':{'href':'/b" + tag + "','title':'\\n\\n" + tag + "'}}");
         append("c", "{'link':{'href':'javascript:go()'}}");
         append("\uFFFC", "{'$embed':'mention','$.id':'" + tag + "','$.label':'\\n\\n" + tag + "'}");
-        append("\uFFFC", "{'$block':'image','$.src':'/i" + tag + "','$.alt':'\\n\\n" + tag + "','$.width':'" + tag + "'}");
+        append("\uFFFC",
+                "{'$block':'image','$.src':'/i" + tag + "','$.alt':'\\n\\n" + tag + "','$.width':'" + tag + "'}");
         append("\uFFFC", "{'$block':'codeBlock','$.language':'\\n```\\n" + tag + "','$in':[{'type':'blockquote'}]}");
         append("```\u2028````\r<script>", "{}");
         append("\uFFFC", "{'$block':'script','$in':[{'type':'script'}]}");

@@ -74,11 +74,15 @@ final class RandomDocuments {
         for (int row = random.nextInt(3); row >= 0; row--) {
             for (int column = 0; column < columns; column++) {
                 List<JsonValue> path = new ArrayList<>(outer);
-                path.addAll(((JsonArray) json("[{'type':'table'},{'type':'tableRow','id':'r%d'},{'type':'%s','id':'c%d'%s}]"
-                        .formatted(row, row == 2 ? "tableHeader" : "tableCell", irregular ? random.nextInt(4) : column,
-                                irregular ? any(List.of("", "", ",'attrs':{'colspan':2}", ",'attrs':{'rowspan':2}"))
-                                        : "")))
-                        .values());
+                path.addAll(
+                        ((JsonArray) json("[{'type':'table'},{'type':'tableRow','id':'r%d'},{'type':'%s','id':'c%d'%s}]"
+                                .formatted(row, row == 2 ? "tableHeader" : "tableCell",
+                                        irregular ? random.nextInt(4) : column,
+                                        irregular
+                                                ? any(List.of("", "", ",'attrs':{'colspan':2}",
+                                                        ",'attrs':{'rowspan':2}"))
+                                                : "")))
+                                .values());
                 block(path, irregular ? any(BLOCKS) : BLOCKS.getFirst(), contents);
             }
         }

@@ -20,7 +20,8 @@ class RandomRevisionsTest {
     private static void forSeeds(BiConsumer<Replicas, RandomDocuments> test) {
         for (int seed = 0; seed < CASES; seed++) {
             try {
-                test.accept(Replicas.of(Replicas.Kind.values()[seed % 2]), new RandomDocuments(new Random(seed * 7919L)));
+                test.accept(Replicas.of(Replicas.Kind.values()[seed % 2]),
+                        new RandomDocuments(new Random(seed * 7919L)));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
@@ -73,7 +74,8 @@ class RandomRevisionsTest {
                             .collect(Collectors.joining(" "))
                             + Attributes.string(Attributes.object(run.marks(), "link"), "href", "");
                     return (run.isMarker() ? run.label() : run.text()).codePoints()
-                            .filter(point -> !Block.isSpace(point)).mapToObj(point -> Character.toString(point) + marks);
+                            .filter(point -> !Block.isSpace(point))
+                            .mapToObj(point -> Character.toString(point) + marks);
                 }).toList();
     }
 

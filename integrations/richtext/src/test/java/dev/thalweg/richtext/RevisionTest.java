@@ -81,7 +81,8 @@ class RevisionTest {
         replicas.type("fer", "X");
         replicas.type("gas", "X");
         replicas.type("Route", "X");
-        RichTexts.setMarkdown(text, "We leave at six.\n\nBring the tent.\n\nCall the ferry\n\n- stove\n  - gas\n\n> ## Route");
+        RichTexts.setMarkdown(text,
+                "We leave at six.\n\nBring the tent.\n\nCall the ferry\n\n- stove\n  - gas\n\n> ## Route");
         assertThat(merged()).isEqualTo(
                 "We leave at six.\n\nBring the teXnt.\n\nCall the ferXry\n\n- stove\n  - gasX\n\n> ## RouteX\n");
     }
@@ -109,7 +110,8 @@ class RevisionTest {
     void aLateRevisionKeepsWhatWasTypedSince() {
         start("We leave at six. Bring tea.\n\nold\n\ndraft\n\n- tent");
         String original = RichTexts.toMarkdown(text);
-        RichTexts.setMarkdown(replicas.user(), "We all leave at six.\n\nBring tea.\n\nold\n\ndraft two\n\n- tent\n- map");
+        RichTexts.setMarkdown(replicas.user(),
+                "We all leave at six.\n\nBring tea.\n\nold\n\ndraft two\n\n- tent\n- map");
         replicas.exchange();
         RichTexts.setMarkdown(text, original, "We leave at ten. Bring coffee.\n\n1. tent");
         assertThat(merged()).isEqualTo("We all leave at ten.\n\nBring coffee.\n\ndraft two\n\n1. tent\n2. map\n");
@@ -159,10 +161,13 @@ class RevisionTest {
         RichTexts.setHtml(text, RichTexts.toHtml(text).replace("\"/a", "\"/b") + "<p>end</p>");
         List<TextEdit> expected = List.of(
                 new Insert("\uFFFC",
-                        attributes("{'$block':'callout','$.tone':'warm','$in':[{'type':'details'},{'type':'blockquote'}]}")),
-                new Insert("new ", attributes("{'tint':'red'}")), new Insert("\uFFFC", attributes("{'$embed':'formula'}")),
+                        attributes(
+                                "{'$block':'callout','$.tone':'warm','$in':[{'type':'details'},{'type':'blockquote'}]}")),
+                new Insert("new ", attributes("{'tint':'red'}")),
+                new Insert("\uFFFC", attributes("{'$embed':'formula'}")),
                 new Insert("map", attributes("{'link':{'href':'/b','target':'_top'}}")), new Insert("\n"),
-                new Insert("\uFFFC", attributes("{'$block':'paragraph','$in':[{'type':'details'}]}")), new Insert("end\n"),
+                new Insert("\uFFFC", attributes("{'$block':'paragraph','$in':[{'type':'details'}]}")),
+                new Insert("end\n"),
                 new Insert("\uFFFC", attributes("{'$block':'video','$in':[{'type':'details'}]}")), new Insert("\n"));
         assertThat(text.contents()).isEqualTo(expected);
     }
@@ -197,7 +202,8 @@ class RevisionTest {
         start("🌳森の木");
         List<TextEdit> edits = Replicas.record(text);
         RichTexts.setMarkdown(text, "🌲森の鳥");
-        assertThat(edits).containsExactly(new Retain(1), new Insert("🌲"), new Delete(2), new Retain(2), new Insert("鳥"),
+        assertThat(edits).containsExactly(new Retain(1), new Insert("🌲"), new Delete(2), new Retain(2),
+                new Insert("鳥"),
                 new Delete(1));
     }
 }

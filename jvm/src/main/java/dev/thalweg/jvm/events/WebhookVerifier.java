@@ -59,8 +59,9 @@ public final class WebhookVerifier {
         }
         long difference = Math.abs(System.currentTimeMillis() / 1000 - seconds);
         if (difference > TOLERANCE_SECONDS) {
-            throw new InvalidWebhookException("the time of the request differs from this machine's clock by " + difference
-                    + " seconds, the limit is " + TOLERANCE_SECONDS);
+            throw new InvalidWebhookException(
+                    "the time of the request differs from this machine's clock by " + difference
+                            + " seconds, the limit is " + TOLERANCE_SECONDS);
         }
         try {
             JsonObject event = JsonCasts.object(JsonValue.parse(new String(body, StandardCharsets.UTF_8)), "an event");

@@ -22,7 +22,8 @@ class WebhookVerifierTest {
     private static Map<String, String> signed(String body, long age) {
         long seconds = System.currentTimeMillis() / 1000 - age;
         return new HashMap<>(Map.of("webhook-id", "msg_1", "webhook-timestamp", String.valueOf(seconds),
-                "webhook-signature", "v1,AAAA " + new WebhookSignature(SECRET).of("msg_1", seconds, Utf8.encode(body))));
+                "webhook-signature",
+                "v1,AAAA " + new WebhookSignature(SECRET).of("msg_1", seconds, Utf8.encode(body))));
     }
 
     private static WebhookEvent verify(Map<String, String> headers, String body) throws InvalidWebhookException {

@@ -168,7 +168,8 @@ final class EmbeddedSyncSocket implements TextSocket {
             }
             if (queued.getAndAdd(size) > maxQueued) {
                 overflowed = true;
-                closed(Failure.temporary(503, "Too slow: more than " + maxQueued + " bytes were waiting for this client"));
+                closed(Failure.temporary(503,
+                        "Too slow: more than " + maxQueued + " bytes were waiting for this client"));
                 return;
             }
             deliver(() -> {

@@ -209,7 +209,8 @@ public final class EmbeddedService implements AutoCloseable {
         }
         if (!errors.isEmpty()) {
             Exception first = errors.removeFirst();
-            ServerException failure = new ServerException("the service did not stop in an orderly way: " + first, first);
+            ServerException failure = new ServerException("the service did not stop in an orderly way: " + first,
+                    first);
             errors.forEach(failure::addSuppressed);
             throw failure;
         }
@@ -347,8 +348,9 @@ public final class EmbeddedService implements AutoCloseable {
             }
             int length = key.getBytes(StandardCharsets.UTF_8).length;
             if (length < MIN_KEY_BYTES) {
-                throw new IllegalArgumentException("the key must have at least " + MIN_KEY_BYTES + " bytes, had " + length
-                        + ". Create one with: openssl rand -base64 32");
+                throw new IllegalArgumentException(
+                        "the key must have at least " + MIN_KEY_BYTES + " bytes, had " + length
+                                + ". Create one with: openssl rand -base64 32");
             }
             this.key = key;
             tenant = id;
@@ -458,7 +460,8 @@ public final class EmbeddedService implements AutoCloseable {
                 throw new ServerException(String.valueOf(e.getMessage()), e);
             } finally {
                 if (started == null) {
-                    shutdown.run(error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
+                    shutdown.run(
+                            error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
                 }
             }
         }

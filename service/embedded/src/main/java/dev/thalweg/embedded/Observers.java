@@ -65,8 +65,10 @@ final class Observers implements ServerMonitor {
             for (EditQueue queue : listeners) {
                 List<String> missed = queue.stop();
                 if (!missed.isEmpty()) {
-                    LOG.log(System.Logger.Level.WARNING, "The service has stopped before a listener was told of the edits"
-                            + " of {0} documents, among them {1}", missed.size(), missed.stream().limit(100).toList());
+                    LOG.log(System.Logger.Level.WARNING,
+                            "The service has stopped before a listener was told of the edits"
+                                    + " of {0} documents, among them {1}",
+                            missed.size(), missed.stream().limit(100).toList());
                 }
             }
             listeners.clear();

@@ -53,7 +53,8 @@ class EditListenerTest {
                 ThalwegClient ada = remote(service, "ada")) {
             SharedDocument<SharedMap> inside = get(service.client("backend").open("plan"));
             BlockingQueue<String> editors = new LinkedBlockingQueue<>();
-            inside.onRemoteEdit(user -> editors.add(user.get("id") + " " + inside.<Boolean>read(map -> map.has("ropes"))));
+            inside.onRemoteEdit(
+                    user -> editors.add(user.get("id") + " " + inside.<Boolean>read(map -> map.has("ropes"))));
             set(inside, "pumps");
             DocumentEdited first = next(events);
             assertThat(describe(first)).isEqualTo("map plan [backend]");
@@ -64,7 +65,8 @@ class EditListenerTest {
             assertThat(next(editors)).isEqualTo("\"ada\" true");
 
             type(get(ada.openText("plan")), "tide");
-            assertThat(next(events)).matches(edits -> describe(edits).equals("text plan [ada]") && edits.version() == 4);
+            assertThat(next(events))
+                    .matches(edits -> describe(edits).equals("text plan [ada]") && edits.version() == 4);
             SharedDocument<RichText> text = get(service.client("backend").openText("plan"));
             type(text, "low ");
             assertThat(describe(next(events))).isEqualTo("text plan [backend]");
@@ -109,7 +111,8 @@ class EditListenerTest {
             next(slow);
             next(events);
             DocumentEdited last = null;
-            for (SharedDocument<SharedMap> plan : List.of(get(service.client("bob").open("plan")), get(ada.open("plan")))) {
+            for (SharedDocument<SharedMap> plan : List.of(get(service.client("bob").open("plan")),
+                    get(ada.open("plan")))) {
                 set(plan, "b");
                 last = next(events);
             }

@@ -159,14 +159,18 @@ class EmbeddedServiceTest {
             await().atMost(MINUTE).until(() -> text(inside).equals("low tide"));
             inside.presence("task", Codecs.STRING).set("indexing");
             PresenceValue<String> seen = outside.presence("task", Codecs.STRING);
-            await().atMost(MINUTE).until(() -> seen.others().stream().anyMatch(other -> other.name().equals("backend")));
+            await().atMost(MINUTE)
+                    .until(() -> seen.others().stream().anyMatch(other -> other.name().equals("backend")));
 
-            SharedDocument<RichText> reader = get(service.client(DocumentAccess.reader("acme", "audit")).openText("notes"));
+            SharedDocument<RichText> reader = get(
+                    service.client(DocumentAccess.reader("acme", "audit")).openText("notes"));
             assertThat(text(reader)).isEqualTo("low tide");
-            assertThatThrownBy(() -> reader.edit(words -> words.insert(0, "x"))).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> reader.edit(words -> words.insert(0, "x")))
+                    .isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> get(service.client("backend").openTables("notes"))).cause()
                     .isInstanceOfSatisfying(ServiceException.class, e -> assertThat(e.failure().code()).isEqualTo(409));
-            assertThatThrownBy(() -> service.client(DocumentAccess.reader("other", "audit"))).hasMessageContaining("other");
+            assertThatThrownBy(() -> service.client(DocumentAccess.reader("other", "audit")))
+                    .hasMessageContaining("other");
 
             service.revoke("backend", "notes");
             assertThatThrownBy(() -> get(inside.closed())).cause()

@@ -97,7 +97,8 @@ final class LocalFirstEvents implements ServerMonitor {
     public void editingLocalFirst(DocumentKey document, int events) {
         long now = clock.getAsLong();
         while (tenants.test(document.tenantId())) {
-            Tracked tracked = documents.computeIfAbsent(document, key -> new Tracked(new State(key, now, events, events)));
+            Tracked tracked = documents.computeIfAbsent(document,
+                    key -> new Tracked(new State(key, now, events, events)));
             synchronized (tracked) {
                 if (!tracked.removed) {
                     // Another node has had the document meanwhile, and may have taken over or removed the state.
@@ -128,13 +129,15 @@ final class LocalFirstEvents implements ServerMonitor {
             tracked.claimed = true;
         } catch (SQLException e) {
             // The next edit tries again. Until then, a crash can hide edits of this document.
-            LOG.log(System.Logger.Level.WARNING, "Webhooks cannot store the state of " + tracked.reported.document(), e);
+            LOG.log(System.Logger.Level.WARNING, "Webhooks cannot store the state of " + tracked.reported.document(),
+                    e);
         }
     }
 
     @Override
     public void edited(DocumentEdited edits) {
-        Tracked tracked = edits.localFirst() ? documents.get(new DocumentKey(edits.tenantId(), edits.documentId())) : null;
+        Tracked tracked = edits.localFirst() ? documents.get(new DocumentKey(edits.tenantId(), edits.documentId()))
+                : null;
         if (tracked != null) {
             synchronized (tracked) {
                 tracked.size = edits.version();

@@ -39,9 +39,11 @@ final class LocalFirstStates {
 
     /** Takes over a document. Returns its stored state, or stores and returns this one if there is none. */
     State claim(State initial) throws SQLException {
-        return database.run(work -> work.list(LocalFirstStates::state, "INSERT INTO account_webhook_local_first (service, "
-                + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (tenant_id, document_id)"
-                + " DO UPDATE SET service = excluded.service RETURNING " + COLUMNS, service,
+        return database.run(work -> work.list(LocalFirstStates::state,
+                "INSERT INTO account_webhook_local_first (service, "
+                        + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (tenant_id, document_id)"
+                        + " DO UPDATE SET service = excluded.service RETURNING " + COLUMNS,
+                service,
                 initial.document().tenantId(), initial.document().documentId(), initial.since(), initial.edited(),
                 initial.idle())).getFirst();
     }
@@ -51,8 +53,10 @@ final class LocalFirstStates {
         database.write(work -> {
             for (Change change : changes) {
                 State state = change.state();
-                work.update("UPDATE account_webhook_local_first SET since = ?, edited = ?, idle = ?" + OWN, state.since(),
-                        state.edited(), state.idle(), state.document().tenantId(), state.document().documentId(), service);
+                work.update("UPDATE account_webhook_local_first SET since = ?, edited = ?, idle = ?" + OWN,
+                        state.since(),
+                        state.edited(), state.idle(), state.document().tenantId(), state.document().documentId(),
+                        service);
                 for (Event event : change.events()) {
                     WebhookStore.add(work, event, now);
                 }
@@ -69,8 +73,10 @@ final class LocalFirstStates {
 
     /** Takes over the documents of services that have stopped or failed, and returns their states. */
     List<State> adopt() throws SQLException {
-        return database.run(work -> work.list(LocalFirstStates::state, "UPDATE account_webhook_local_first SET service = ?"
-                + " WHERE service NOT IN (SELECT id FROM account_webhook_service) AND service <> ? RETURNING " + COLUMNS,
+        return database.run(work -> work.list(LocalFirstStates::state,
+                "UPDATE account_webhook_local_first SET service = ?"
+                        + " WHERE service NOT IN (SELECT id FROM account_webhook_service) AND service <> ? RETURNING "
+                        + COLUMNS,
                 service, service));
     }
 }

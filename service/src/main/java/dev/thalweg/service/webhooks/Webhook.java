@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param disabled the reason why nothing is sent, or null
  */
 record Webhook(String id, String tenantId, String url, Set<EventType> events, String secret,
-        @Nullable String formerSecret, long formerExpires, long created, long failing, @Nullable String disabled, Details details) {
+        @Nullable String formerSecret, long formerExpires, long created, long failing, @Nullable String disabled,
+        Details details) {
     /**
      * What a webhook receives only if it asks for it.
      *

@@ -58,7 +58,8 @@ final class WebhookStore {
     Set<String> tenants(boolean localFirst) throws SQLException {
         return new HashSet<>(database.run(work -> work.list(row -> row.getString(1), "SELECT DISTINCT w.tenant_id"
                 + WITH_DETAILS + " JOIN account_tenant t ON t.id = w.tenant_id"
-                + " WHERE t.deleted IS NULL AND w.disabled IS NULL AND COALESCE(d.local_first, 0) >= ?", localFirst ? 1 : 0)));
+                + " WHERE t.deleted IS NULL AND w.disabled IS NULL AND COALESCE(d.local_first, 0) >= ?",
+                localFirst ? 1 : 0)));
     }
 
     /** Returns the webhooks of a tenant, the oldest first. */
@@ -90,8 +91,9 @@ final class WebhookStore {
     /** Changes the URL and events, and switches the webhook on or, with a reason, off. */
     void change(String id, String url, Set<EventType> events, Webhook.Details details, @Nullable String disabled)
             throws SQLException {
-        database.write(work -> work.update("UPDATE account_webhook SET url = ?, events = ?, disabled = ?, failing = NULL"
-                + " WHERE id = ?", url, labels(events), disabled, id) + set(work, id, details));
+        database.write(
+                work -> work.update("UPDATE account_webhook SET url = ?, events = ?, disabled = ?, failing = NULL"
+                        + " WHERE id = ?", url, labels(events), disabled, id) + set(work, id, details));
     }
 
     /** Replaces the secret, which remains valid for some time. */

@@ -62,11 +62,13 @@ class EmbeddedPostgresTest {
                     .start()) {
                 assertThat(edit(service, () -> true)).isEqualTo("2 xx");
             }
-            assertThat(TestDatabase.query(pool, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'")).isEqualTo("0");
+            assertThat(TestDatabase.query(pool, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"))
+                    .isEqualTo("0");
             List<Connection> all = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 all.add(pool.getConnection());
-                try (Statement statement = all.getLast().createStatement(); ResultSet row = statement.executeQuery(session)) {
+                try (Statement statement = all.getLast().createStatement();
+                        ResultSet row = statement.executeQuery(session)) {
                     row.next();
                     assertThat(row.getString(1)).isEqualTo(before);
                 }

@@ -93,10 +93,12 @@ class LocalFirstWebhooksTest {
             map.edit(items -> items.set("ropes", JsonValue.of(1)));
             await().atMost(60, TimeUnit.SECONDS).until(() -> asking.calls().size() == 4 && plain.calls().size() == 2);
 
-            assertThat(edits(asking, webhook)).extracting(DocumentEdited::localFirst).containsExactlyInAnyOrder(true, false);
+            assertThat(edits(asking, webhook)).extracting(DocumentEdited::localFirst).containsExactlyInAnyOrder(true,
+                    false);
             assertThat(edits(asking, webhook)).allSatisfy(edits -> assertThat(edits.users()).hasSize(1));
             assertThat(edits(plain, released)).hasSize(1);
-            assertThat(plain.calls()).noneMatch(call -> call.body().contains("localFirst") || call.body().contains("users"));
+            assertThat(plain.calls())
+                    .noneMatch(call -> call.body().contains("localFirst") || call.body().contains("users"));
             // The deliveries are stored with those of the other webhook.
             assertThat(service.call("GET", "/acme/webhooks/" + released.string("id") + "/deliveries", "")
                     .array("deliveries").values()).hasSize(2);
@@ -129,7 +131,8 @@ class LocalFirstWebhooksTest {
     }
 
     private int rows() throws SQLException {
-        return database.run(work -> work.first(row -> row.getInt(1), "SELECT count(*) FROM account_webhook_local_first"));
+        return database
+                .run(work -> work.first(row -> row.getInt(1), "SELECT count(*) FROM account_webhook_local_first"));
     }
 
     private void edit(LocalFirstEvents events, String user, int before, int after) {

@@ -26,7 +26,8 @@ final class LocalService implements Service {
     private final ThalwegClient client;
     private final EditEvents events;
 
-    LocalService(ThalwegProperties properties, TenantKey key, EditEvents events, List<EmbeddedServiceCustomizer> customizers) {
+    LocalService(ThalwegProperties properties, TenantKey key, EditEvents events,
+            List<EmbeddedServiceCustomizer> customizers) {
         requireNetty(LocalService.class.getClassLoader());
         this.events = events;
         EmbeddedService.Builder builder = builder(properties, key.value).onEdit(events::publishWhenStarted);
@@ -46,9 +47,11 @@ final class LocalService implements Service {
     /** A dependency cannot override the version that the application's Spring Boot manages. */
     static void requireNetty(ClassLoader loader) {
         if (!ClassUtils.isPresent("io.netty.channel.IoHandlerFactory", loader)) {
-            throw new SetupException("The embedded Thalweg service needs Netty 4.2, but Spring Boot 3 selects Netty 4.1.",
+            throw new SetupException(
+                    "The embedded Thalweg service needs Netty 4.2, but Spring Boot 3 selects Netty 4.1.",
                     "Add <netty.version>" + NETTY + "</netty.version> to the <properties> of pom.xml, or"
-                            + " ext['netty.version'] = '" + NETTY + "' to build.gradle. If you import Spring Boot's BOM,"
+                            + " ext['netty.version'] = '" + NETTY
+                            + "' to build.gradle. If you import Spring Boot's BOM,"
                             + " import io.netty:netty-bom:" + NETTY + " before it. A remote service (thalweg.url) works"
                             + " with any Netty.");
         }

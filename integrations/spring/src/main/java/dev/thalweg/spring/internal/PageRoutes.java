@@ -64,7 +64,8 @@ final class PageRoutes {
         boolean unreachable = (!anyAddress && LOOPBACK.contains(String.valueOf(own.getHost())))
                 || (request.servletRequest().isSecure() && !address.startsWith("https:"));
         if (unreachable && !LOOPBACK.contains(host) && !warned.getAndSet(true)) {
-            LogFactory.getLog(PageRoutes.class).warn("Browsers on other machines cannot use the Thalweg service at " + address
+            LogFactory.getLog(PageRoutes.class).warn("Browsers on other machines cannot use the Thalweg service at "
+                    + address
                     + ". Forward an address of your reverse proxy to it, and set thalweg.public-url to that address");
         }
         return url;
@@ -72,7 +73,8 @@ final class PageRoutes {
 
     /* As bytes, so that the application's JSON settings do not apply. */
     private static ServerResponse json(int status, JsonObject body) {
-        return ServerResponse.status(status).cacheControl(CacheControl.noStore()).contentType(MediaType.APPLICATION_JSON)
+        return ServerResponse.status(status).cacheControl(CacheControl.noStore())
+                .contentType(MediaType.APPLICATION_JSON)
                 .body(body.toJson().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -76,7 +76,8 @@ final class RemoteService implements Service {
         boolean up = false;
         String message;
         try {
-            HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(url + "/health")).timeout(HEALTH_TIMEOUT));
+            HttpResponse<String> response = send(
+                    HttpRequest.newBuilder(URI.create(url + "/health")).timeout(HEALTH_TIMEOUT));
             String status = member(response, "status");
             up = response.statusCode() == 200 && status.equals("ok");
             message = status.isEmpty() ? "unexpected response with the status " + response.statusCode() : status;
@@ -100,8 +101,9 @@ final class RemoteService implements Service {
     /* Returns an empty text for other responses, such as the error pages of proxies. */
     private static String member(HttpResponse<String> response, String name) {
         try {
-            return JsonValue.parse(response.body()) instanceof JsonObject body && body.get(name) instanceof JsonString text
-                    ? text.value() : "";
+            return JsonValue.parse(response.body()) instanceof JsonObject body
+                    && body.get(name) instanceof JsonString text
+                            ? text.value() : "";
         } catch (ProtocolException e) {
             return "";
         }

@@ -62,7 +62,8 @@ final class TenantKey {
                 Files.deleteIfExists(unfinished);
             }
         } catch (IOException e) {
-            LogFactory.getLog(TenantKey.class).warn("Tokens will be invalid after a restart: cannot store their key: " + e);
+            LogFactory.getLog(TenantKey.class)
+                    .warn("Tokens will be invalid after a restart: cannot store their key: " + e);
         }
     }
 }

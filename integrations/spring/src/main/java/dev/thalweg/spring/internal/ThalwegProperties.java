@@ -35,7 +35,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             @DefaultValue("127.0.0.1") String host, @DefaultValue("7070") int port, @DefaultValue List<String> origins,
             @Nullable @DurationUnit(ChronoUnit.DAYS) Duration retention) {}
 
-    record Database(@DefaultValue("") String url, @DefaultValue("") String username, @DefaultValue("") String password) {
+    record Database(@DefaultValue("") String url, @DefaultValue("") String username,
+            @DefaultValue("") String password) {
         @Override
         public String toString() {
             return "Database";
@@ -109,7 +110,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
 
     private static void checkEmbedded(String key, String webhookSecret, Embedded embedded) {
         if (!key.isEmpty() && key.length() < MIN_KEY) {
-            throw new SetupException("thalweg.key has " + key.length() + " characters, so a user could find it from a token.",
+            throw new SetupException(
+                    "thalweg.key has " + key.length() + " characters, so a user could find it from a token.",
                     NEW_KEY);
         }
         if (!webhookSecret.isEmpty()) {
@@ -148,7 +150,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     /** Returns whether a value contains a secret, as a command line or {@code SPRING_APPLICATION_JSON} does. */
     boolean revealsSecret(String value) {
         Database database = embedded.database();
-        return Stream.of(key, webhookSecret, database.password(), database.url().contains("password=") ? database.url() : "")
+        return Stream
+                .of(key, webhookSecret, database.password(), database.url().contains("password=") ? database.url() : "")
                 .anyMatch(secret -> !secret.isEmpty() && value.contains(secret));
     }
 

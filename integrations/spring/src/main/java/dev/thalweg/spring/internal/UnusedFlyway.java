@@ -64,10 +64,12 @@ final class UnusedFlyway implements ApplicationContextInitializer<ConfigurableAp
             return;
         }
         boolean used = configured(context) || BEANS.stream().anyMatch(type -> beans
-                .getBeanNamesForType(ClassUtils.resolveClassName(type, context.getClassLoader()), true, false).length > 0);
+                .getBeanNamesForType(ClassUtils.resolveClassName(type, context.getClassLoader()), true,
+                        false).length > 0);
         if (used) {
             throw new SetupException("The application configures Flyway, but has no migrations in db/migration."
-                    + " Thalweg's starter cannot tell whether Flyway should run.", "Set spring.flyway.enabled to true or false.");
+                    + " Thalweg's starter cannot tell whether Flyway should run.",
+                    "Set spring.flyway.enabled to true or false.");
         }
     }
 }

@@ -31,7 +31,8 @@ public final class WebBeans {
 
     @Bean
     @Conditional(OnWebhookSecret.class)
-    WebhookFilter thalwegWebhooks(ThalwegProperties properties, ConfigurableApplicationContext context, EditEvents events) {
+    WebhookFilter thalwegWebhooks(ThalwegProperties properties, ConfigurableApplicationContext context,
+            EditEvents events) {
         return new WebhookFilter(properties, context, events);
     }
 }

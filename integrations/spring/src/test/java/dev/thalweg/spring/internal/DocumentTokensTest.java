@@ -35,7 +35,8 @@ class DocumentTokensTest {
 
     @Test
     void anonymousUsersAreRefusedWhateverTheAuthorizerSays() {
-        var anonymous = new AnonymousAuthenticationToken("key", "anonymousUser", AuthorityUtils.createAuthorityList("NONE"));
+        var anonymous = new AnonymousAuthenticationToken("key", "anonymousUser",
+                AuthorityUtils.createAuthorityList("NONE"));
 
         assertThat(refusal(EVERYONE, anonymous, "plan").code()).isEqualTo(401);
         assertThat(refusal(EVERYONE, null, "plan").code()).isEqualTo(401);
@@ -96,7 +97,8 @@ class DocumentTokensTest {
     }
 
     private Failure refusal(DocumentAuthorizer authorizer, Authentication user, String documentId) {
-        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, documentId)).failure();
+        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, documentId))
+                .failure();
     }
 
     private static Authentication user(String name) {

@@ -132,7 +132,8 @@ class EmbeddedApplicationTest {
 
         assertThat(json(get(port, "ada", "/actuator/health/thalweg").body()).string("status")).isEqualTo("UP");
         assertThat(get(port, "ada", "/actuator/metrics/thalweg.clients").statusCode()).isEqualTo(200);
-        JsonObject refused = json(get(port, "ada", "/actuator/metrics/thalweg.token.requests?tag=outcome:refused").body());
+        JsonObject refused = json(
+                get(port, "ada", "/actuator/metrics/thalweg.token.requests?tag=outcome:refused").body());
         assertThat(((JsonObject) refused.array("measurements").get(0)).number("value")).isPositive();
     }
 

@@ -86,7 +86,8 @@ class LifecycleTest {
         start.run();
 
         assertThat(keys.get(1)).isEqualTo(keys.get(0));
-        assertThat(keys.get(2)).hasSize(64).isNotEqualTo(keys.get(0)).isEqualTo(Files.readString(folder.resolve("tenant.key")));
+        assertThat(keys.get(2)).hasSize(64).isNotEqualTo(keys.get(0))
+                .isEqualTo(Files.readString(folder.resolve("tenant.key")));
     }
 
     @Test

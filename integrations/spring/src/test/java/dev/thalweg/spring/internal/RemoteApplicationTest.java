@@ -86,7 +86,8 @@ class RemoteApplicationTest {
         assertThat(post(changed("unsigned"), "another secret".getBytes(UTF_8))).isEqualTo(401);
         assertThat(post(" ".repeat((1 << 20) + 1), SECRET)).isEqualTo(413);
 
-        assertThat(context.getBean(TestApplication.class).events).noneMatch(event -> event.documentId().equals("unsigned"));
+        assertThat(context.getBean(TestApplication.class).events)
+                .noneMatch(event -> event.documentId().equals("unsigned"));
     }
 
     @Test
@@ -115,6 +116,7 @@ class RemoteApplicationTest {
         String signature = Base64.getEncoder().encodeToString(mac.doFinal(("id." + time + "." + body).getBytes(UTF_8)));
         return TestApplication.send(TestApplication.request(port, "/app/live/webhook").header("webhook-id", "id")
                 .header("webhook-timestamp", time).header("webhook-signature", "v1," + signature)
-                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body))).statusCode();
+                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)))
+                .statusCode();
     }
 }

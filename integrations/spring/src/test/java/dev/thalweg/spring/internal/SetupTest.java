@@ -53,14 +53,16 @@ class SetupTest {
         runner.withPropertyValues(properties.replaceAll("(^| )", "$1thalweg.").split(" ")).run(context -> {
             FailureAnalysis analysis = new SetupException.Analyzer().analyze(context.getStartupFailure());
 
-            assertThat(analysis.getDescription() + " " + analysis.getAction()).contains(expected).doesNotContain("hidden");
+            assertThat(analysis.getDescription() + " " + analysis.getAction()).contains(expected)
+                    .doesNotContain("hidden");
         });
     }
 
     @Test
     void aMisspeltPropertyFails() {
         runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.prot=0")
-                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("thalweg.embedded.prot"));
+                .run(context -> assertThat(context).getFailure().rootCause()
+                        .hasMessageContaining("thalweg.embedded.prot"));
     }
 
     @Test
@@ -68,7 +70,8 @@ class SetupTest {
         String property = "<netty.version>" + LocalService.NETTY + "</netty.version>";
 
         assertThatExceptionOfType(SetupException.class)
-                .isThrownBy(() -> LocalService.requireNetty(new FilteredClassLoader("io.netty.channel.IoHandlerFactory")))
+                .isThrownBy(
+                        () -> LocalService.requireNetty(new FilteredClassLoader("io.netty.channel.IoHandlerFactory")))
                 .withMessageContaining(property);
         assertThat(Files.readString(ROOT.resolve("pom.xml"))).contains(property);
         assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md"))).contains(property);
@@ -84,7 +87,8 @@ class SetupTest {
         }
         List<String> names = names("thalweg", ThalwegProperties.class);
 
-        assertThat(described).filteredOn(name -> name.startsWith("thalweg.")).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(described).filteredOn(name -> name.startsWith("thalweg."))
+                .containsExactlyInAnyOrderElementsOf(names);
         assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md")))
                 .contains(names.stream().map(name -> "`" + name.substring("thalweg.".length()) + "`").toList());
     }

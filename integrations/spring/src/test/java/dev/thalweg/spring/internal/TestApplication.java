@@ -68,7 +68,8 @@ class TestApplication {
     }
 
     static HttpRequest.Builder request(int port, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).header("Accept", "application/json");
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).header("Accept",
+                "application/json");
     }
 
     static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -72,8 +72,9 @@ public final class Storage implements AutoCloseable {
         return new Storage(SqliteStore.open(folder), () -> {
             Path localFirst = folder.resolve(DataFolder.LOCAL_FIRST);
             PrivateFolder.prepare(localFirst);
-            return FileJournal.open(localFirst, (file, from, length, reason) -> System.getLogger(Storage.class.getName())
-                    .log(System.Logger.Level.WARNING, file + ", byte " + from + ": " + reason));
+            return FileJournal.open(localFirst,
+                    (file, from, length, reason) -> System.getLogger(Storage.class.getName())
+                            .log(System.Logger.Level.WARNING, file + ", byte " + from + ": " + reason));
         }, accounts(folder), null);
     }
 
@@ -123,7 +124,8 @@ public final class Storage implements AutoCloseable {
     /* Pages of local-first documents are sorted by code point, which the index of the journal may not be. */
     private static void indexNames(DataSource source) {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
-            try (ResultSet missing = statement.executeQuery("SELECT 1 WHERE to_regclass('thalweg_stream_order') IS NULL")) {
+            try (ResultSet missing = statement
+                    .executeQuery("SELECT 1 WHERE to_regclass('thalweg_stream_order') IS NULL")) {
                 if (!missing.next()) {
                     return;
                 }

@@ -32,7 +32,8 @@ final class Ports {
 
     static synchronized int reserve() throws IOException {
         if (file == null || !file.isOpen()) {
-            Path path = Path.of(System.getProperty("java.io.tmpdir"), "thalweg-ports-" + System.getProperty("user.name"));
+            Path path = Path.of(System.getProperty("java.io.tmpdir"),
+                    "thalweg-ports-" + System.getProperty("user.name"));
             file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         }
         while (true) {

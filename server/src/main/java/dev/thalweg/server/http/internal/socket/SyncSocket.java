@@ -180,7 +180,8 @@ public final class SyncSocket {
             peer.close(denied.code() == 503 ? TRY_AGAIN_LATER : (short) SyncSession.TOKEN_REJECTED, denied.message());
             end();
         });
-        SyncSubscription joined = host.connect(key, wanted.grantedTo(Credential.user(claims), claims.allows(Scopes.WRITE)),
+        SyncSubscription joined = host.connect(key,
+                wanted.grantedTo(Credential.user(claims), claims.allows(Scopes.WRITE)),
                 new HubConnection.Client() {
                     @Override
                     public void told(String text) {
