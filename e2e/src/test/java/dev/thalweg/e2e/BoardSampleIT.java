@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,8 @@ class BoardSampleIT {
             sample.terminate();
         }
         editOffline();
-        try (ChildProcess sample = run.start()) {
+        // With another key, the pages need new tokens at once, as they do after a longer time offline.
+        try (ChildProcess sample = run.environment(Map.of("THALWEG_KEY", UUID.randomUUID().toString())).start()) {
             sample.awaitLine("Open ");
             receiveOfflineEdits();
             changeAccess();
