@@ -86,7 +86,7 @@ export class Connection {
         const { state } = this.view;
         if (!this.#isCurrent()) {
             const { base, steps, undoable } = key.getState(state)!;
-            // The text is ahead of the mirror while earlier listeners are told of a change.
+            // The text is ahead of the mirror while earlier listeners are notified of a change.
             if (base === this.mirror.doc && this.binding.text.length === this.mirror.length) {
                 this.#write(steps, state.doc, undoable);
             } else if (!this.dispatching) {

@@ -330,7 +330,7 @@ class BoardSampleIT {
         awaitAnnouncement(page, "You have dropped");
     }
 
-    /** Waits for what screen readers are told about a drag. */
+    /** Waits for the announcement of a drag to screen readers. */
     private static void awaitAnnouncement(Page page, String pattern) {
         assertThat(page.locator("[aria-live=assertive]")).containsText(Pattern.compile(pattern));
     }

@@ -63,7 +63,7 @@ public interface ServerMonitor {
     default void editingLocalFirst(DocumentKey document, int events) {}
 
     /**
-     * Called when edits of a document of either kind are persisted, in their order and before any client is told. In a
+     * Called when edits of a document of either kind are persisted, in their order and before the broadcast. In a
      * cluster, it is called on the node that owns the document.
      */
     default void edited(DocumentEdited edits) {}

@@ -58,7 +58,7 @@ public final class JsClient {
         opened = container -> {};
     }
 
-    /** Creates a client of an in-memory service, which is told of each container. */
+    /** Creates a client of an in-memory service, which is notified of each container. */
     JsClient(ServiceFactory memory, Consumer<JsContainer> opened, Platform platform, JsonObject user,
             JSObject options) {
         this.memory = memory;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A three-way merge: applies the differences between an original and a revised version to the stored blocks. What is
- * stored but not in the original stays, whether the format has omitted it or somebody has added it since.
+ * stored but not in the original stays, whether the format has omitted it or a user has added it since.
  */
 final class Revision {
     /** Original blocks that are merged together, with the revised and the stored blocks that correspond to them. */
@@ -115,7 +115,7 @@ final class Revision {
                 nextRevised += group.revised().size();
             }
             if (group.stored().isEmpty()) {
-                // If the revision changes a block that somebody has deleted since, the block returns.
+                // If the revision changes a block that a user has deleted since, the block returns.
                 if (!isUnchanged(group) || remainsAlone(i)) {
                     group.revised().forEach(this::insert);
                 }
@@ -129,7 +129,7 @@ final class Revision {
                 merge(group);
             } else if (!moved.contains(group.stored().getFirst())
                     && !text(group.original()).equals(text(group.stored()))) {
-                // Somebody has typed in a block that the revision deletes.
+                // A user has typed in a block that the revision deletes.
                 group.stored().forEach(block -> drafts.add(Draft.keep(block, block.path)));
             }
             skipStored(group.stored().getLast(), drafts.size() > before);

@@ -8,6 +8,6 @@ public interface PushObserver {
     /** Called before the events are written, with the number of events that the document had without them. */
     default void storing(int events) {}
 
-    /** Called when they are durable and before any client is told, with the number of events of the document. */
+    /** Called when they are durable and before the broadcast, with the number of events of the document. */
     default void stored(int events) {}
 }
