@@ -45,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * Two replicas with the same agent, for example after a file was copied, have different events with the same ids and
  * would take them for their own. Therefore a full pull compares digests of the events that both sides have, before
  * anything is merged. If they differ, all events are pulled again, and the merge names the agent.
+ *
+ * This is one file because pulls and pushes form one state machine: each continues with the other, and both update what
+ * the hub is known to have. Batch sizes and digests are in PushBatches and EventDigest.
  */
 public final class SyncClient<C> {
     /** The failure of an exchange that has received all events but may not send this replica's own. */
