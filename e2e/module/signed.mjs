@@ -96,7 +96,10 @@ console.log("replicas");
     await write("desktop", "two ", true, { key: await SigningKey.from(pair) });
     await write("laptop", "three ", true, { key: await SigningKey.from(pair) });
     const left = await open("laptop");
+    // While it is online, it sends the edits of the other session as soon as they are stored.
+    left.session.disconnect();
     await write("laptop", "four", false);
+    left.session.connect();
     await left.session.synced();
     await left.session.close();
     const { text, replica } = await open();
