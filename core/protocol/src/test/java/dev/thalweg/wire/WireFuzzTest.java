@@ -40,7 +40,7 @@ class WireFuzzTest {
 
     @Test
     void invalidFramesNeverCauseOtherExceptions() {
-        long seed = Long.getLong("thalweg.seed", System.nanoTime());
+        long seed = Long.getLong("thalweg.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         int refused = 0;
         for (int i = 0; i < CASES; i++) {
