@@ -71,23 +71,32 @@ final class EditQueue {
                 LOG.log(System.Logger.Level.DEBUG, "The thread of a listener ends only with its subscription", e);
             }
         }
-        calling = !stopped;
-        return stopped ? null : waiting.remove(waiting.keySet().iterator().next()).merged();
+        calling = !waiting.isEmpty();
+        return waiting.isEmpty() ? null : waiting.remove(waiting.keySet().iterator().next()).merged();
     }
 
     /** Waits until all edits are handled, at most until a time of {@link System#nanoTime}. */
     synchronized void catchUp(long end) throws InterruptedException {
         // A listener that closes the service would wait for itself.
-        while ((calling || !waiting.isEmpty()) && !stopped && end - System.nanoTime() > 0
-                && !Thread.currentThread().equals(thread)) {
+        while ((calling || !waiting.isEmpty()) && !stopped && end - System.nanoTime() > 0 && !isOwnThread()) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
     }
 
-    /** Ends the thread after the current call. Returns the ids of the documents that were waiting. */
-    synchronized List<String> stop() {
+    /** Returns whether the caller is the listener. */
+    boolean isOwnThread() {
+        return Thread.currentThread().equals(thread);
+    }
+
+    /** Ends the thread after the calls for the documents that are waiting. */
+    synchronized void finish() {
         stopped = true;
         notifyAll();
+    }
+
+    /** Ends the thread after the current call. Returns the ids of the documents that were waiting. */
+    synchronized List<String> stop() {
+        finish();
         List<String> missed = waiting.keySet().stream().map(PendingEdits.Key::documentId).toList();
         waiting.clear();
         return missed;

@@ -32,7 +32,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -60,7 +61,9 @@ public final class EmbeddedService implements AutoCloseable {
     private final Observers observers;
     private final Shutdown shutdown;
     private final OwnClients clients;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    /* The thread that has called close first. */
+    private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
+    private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
     private EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
             OwnClients clients, Shutdown shutdown) {
@@ -156,7 +159,7 @@ public final class EmbeddedService implements AutoCloseable {
     /** Returns its state without blocking. A full disk or a lost database is noticed when it is next used. */
     public Health health() {
         Throwable fatal = observers.fatal();
-        String problem = closed.get() ? "The service is stopping or has stopped"
+        String problem = closer.get() != null ? "The service is stopping or has stopped"
                 : fatal != null ? "The service must be restarted after " + fatal : server.full();
         return new Health(problem == null, problem == null ? "ok" : problem);
     }
@@ -177,8 +180,11 @@ public final class EmbeddedService implements AutoCloseable {
     /**
      * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. Listeners then
      * get ten seconds to catch up. After that, the clients of this application send their last edits, each for up to 30
-     * seconds, and are closed. Listeners are told of these edits, too, but cannot open documents any more. Further calls
-     * do nothing.
+     * seconds, and are closed. Listeners are told of these edits, too, but cannot open documents any more.
+     *
+     * <p>On the thread of one of its clients, this returns before that is done, and errors are logged. A listener that
+     * closes the service is told of the remaining edits after its call. Further calls wait until the service has stopped,
+     * except on the threads of its clients and listeners.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
      */
@@ -196,14 +202,36 @@ public final class EmbeddedService implements AutoCloseable {
         if (drain.isNegative()) {
             throw new IllegalArgumentException("drain must not be negative, was " + drain);
         }
-        if (closed.getAndSet(true)) {
-            return;
+        Thread caller = Thread.currentThread();
+        if (!closer.compareAndSet(null, caller)) {
+            // The first call waits for the threads of clients and listeners.
+            if (!clients.isOwnThread() && !observers.isOwnThread() && !caller.equals(closer.get())) {
+                stopped.join();
+            }
+        } else if (clients.isOwnThread()) {
+            // The client needs its thread to send its last edits. The JVM must not exit before they are stored.
+            Thread.ofPlatform().name("thalweg-close").daemon(false).start(() -> {
+                try {
+                    stop(drain);
+                } catch (ServerException e) {
+                    LOG.log(System.Logger.Level.ERROR, "A part of the service did not stop", e);
+                }
+            });
+        } else {
+            stop(drain);
         }
+    }
+
+    private void stop(Duration drain) throws ServerException {
         shutdown.add(Part.REMOTE_CLIENTS, () -> server.stopListening(drain));
         List<Exception> errors = new ArrayList<>();
         // An interrupt would end every wait, also that for the last writes.
         boolean interrupted = Thread.interrupted();
-        shutdown.run(errors::add);
+        try {
+            shutdown.run(errors::add);
+        } finally {
+            stopped.complete(null);
+        }
         if (interrupted || errors.stream().anyMatch(InterruptedException.class::isInstance)) {
             Thread.currentThread().interrupt();
         }

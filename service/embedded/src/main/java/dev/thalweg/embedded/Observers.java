@@ -54,6 +54,11 @@ final class Observers implements ServerMonitor {
         }
     }
 
+    /** Returns whether the caller is one of the listeners. */
+    boolean isOwnThread() {
+        return listeners.stream().anyMatch(EditQueue::isOwnThread);
+    }
+
     /** Lets the listeners catch up, and ends their threads. */
     void stop() throws InterruptedException {
         synchronized (this) {
@@ -63,6 +68,11 @@ final class Observers implements ServerMonitor {
             catchUp();
         } finally {
             for (EditQueue queue : listeners) {
+                if (queue.isOwnThread()) {
+                    // A listener that closes the service can catch up only afterwards.
+                    queue.finish();
+                    continue;
+                }
                 List<String> missed = queue.stop();
                 if (!missed.isEmpty()) {
                     LOG.log(System.Logger.Level.WARNING,

@@ -10,13 +10,17 @@ import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.sync.internal.Link;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /** The clients that an embedded service has given to its application. Thread-safe. */
 final class OwnClients implements AutoCloseable {
     private final List<ThalwegClient> clients = new ArrayList<>();
     private final Duration closeTime;
+    private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private int pruneAt = 16;
     private boolean closed;
 
@@ -57,10 +61,18 @@ final class OwnClients implements AutoCloseable {
             clients.removeIf(OwnClients::isClosed);
             pruneAt = Math.max(16, 2 * clients.size());
         }
-        ThalwegClient client = ThalwegClient
-                .at(platform -> new Access((LocalFirstService) access.apply(platform), closeTime));
+        ThalwegClient client = ThalwegClient.at(platform -> {
+            // This is the first task of the client's thread.
+            platform.timers().schedule(0, () -> threads.add(Thread.currentThread()));
+            return new Access((LocalFirstService) access.apply(platform), closeTime);
+        });
         clients.add(client);
         return client;
+    }
+
+    /** Returns whether the caller is on the thread of one of these clients. */
+    boolean isOwnThread() {
+        return threads.contains(Thread.currentThread());
     }
 
     @SuppressWarnings("deprecation") // No other method of a client needs no document.
