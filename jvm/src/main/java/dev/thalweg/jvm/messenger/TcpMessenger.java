@@ -36,10 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class TcpMessenger implements Messenger, AutoCloseable {
     /* The maximum number of incoming connections. */
     private static final int MAX_CONNECTIONS = 1024;
+    private static final long CLOSE_MILLIS = 10_000;
 
     private final Parameters with;
     private final Handshake handshake;
     private final ServerSocket door;
+    private final Thread accepting;
     private final Map<String, OutboundConnection> outbound = new ConcurrentHashMap<>();
     private final Map<String, InboundConnection> inbound = new ConcurrentHashMap<>();
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
@@ -115,7 +117,7 @@ public final class TcpMessenger implements Messenger, AutoCloseable {
             door.close();
             throw e;
         }
-        Thread.ofVirtual().name("thalweg-door-" + with.self).start(this::accept);
+        accepting = Thread.ofVirtual().name("thalweg-door-" + with.self).start(this::accept);
     }
 
     /**
@@ -186,7 +188,7 @@ public final class TcpMessenger implements Messenger, AutoCloseable {
         connections.forEach(InboundConnection::close);
     }
 
-    /** Closes the messenger. Queued messages are not sent. */
+    /** Closes the messenger and frees its port. Queued messages are not sent. */
     @Override
     public void close() {
         closed = true;
@@ -198,6 +200,14 @@ public final class TcpMessenger implements Messenger, AutoCloseable {
         }
         outbound.values().forEach(OutboundConnection::close);
         connections.forEach(InboundConnection::close);
+        // The port stays in use until the thread has returned from ServerSocket.accept.
+        if (!Thread.currentThread().equals(accepting)) {
+            try {
+                accepting.join(CLOSE_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private void accept() {

@@ -8,6 +8,7 @@ import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.messenger.TcpMessenger.Secret;
 import dev.thalweg.replication.Messenger;
 import dev.thalweg.replication.Topics;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,13 +24,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TcpMessengerTest {
-    private static final TcpOptions OPTIONS = new TcpOptions(100_000, 1_000_000, 600, 5, 50);
+    /* Messages in transit are lost if a pause of a thread counts as silence. */
+    private static final int SILENCE_MILLIS = 60_000;
+    private static final TcpOptions OPTIONS = new TcpOptions(100_000, 1_000_000, SILENCE_MILLIS, 5, 50);
+    private static final TcpOptions SHORT_SILENCE = new TcpOptions(100_000, 1_000_000, 600, 5, 50);
     private static final String SECRET = "sixteen bytes are enough";
 
     private final JvmPlatform platform = new JvmPlatform();
@@ -37,6 +42,7 @@ class TcpMessengerTest {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final List<String> messages = new CopyOnWriteArrayList<>();
     private final List<String> refused = new CopyOnWriteArrayList<>();
+    private final AtomicInteger connectionAttempts = new AtomicInteger();
 
     @AfterEach
     void close() throws Exception {
@@ -48,7 +54,7 @@ class TcpMessengerTest {
 
     private TcpMessenger open(String name, int port, String secret, TcpOptions options) throws IOException {
         TcpMessenger messenger = TcpMessenger.open(new TcpMessenger.Parameters(name,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), addresses::get,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), this::address,
                 new Secret(secret.getBytes(StandardCharsets.UTF_8)), SocketFactory.getDefault(),
                 ServerSocketFactory.getDefault(), options, platform.executor(),
                 (node, what) -> refused.add(name + " of " + node + ": " + what)));
@@ -60,6 +66,11 @@ class TcpMessengerTest {
 
     private TcpMessenger open(String name) throws IOException {
         return open(name, 0, SECRET, OPTIONS);
+    }
+
+    private InetSocketAddress address(String node) {
+        connectionAttempts.incrementAndGet();
+        return addresses.get(node);
     }
 
     private static byte[] bytes(String text) {
@@ -108,14 +119,16 @@ class TcpMessengerTest {
     @Test
     void reconnectsToARestartedNode() throws Exception {
         TcpMessenger a = open("a");
-        TcpMessenger b = open("b");
+        int port = ChildProcess.freePort();
+        TcpMessenger b = open("b", port, SECRET, OPTIONS);
         a.send("b", bytes("one"));
         awaitMessages("b<a one");
-        int port = b.port();
+        int before = connectionAttempts.get();
         b.close();
+        // Until the sender notices the end, it writes to the old connection.
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             a.send("b", bytes("into the void"));
-            return true;
+            return connectionAttempts.get() > before;
         });
         TcpMessenger again = open("b", port, SECRET, OPTIONS);
         a.send("b", bytes("two"));
@@ -127,6 +140,18 @@ class TcpMessengerTest {
             again.send("a", bytes("four"));
             assertThat(messages).contains("b<a three", "a<b four");
         });
+    }
+
+    @Test
+    void itsPortIsFreeWhenItIsClosed() throws Exception {
+        int port = ChildProcess.freePort();
+        for (int i = 0; i < 50; i++) {
+            try (TcpMessenger a = open("a", port, SECRET, OPTIONS);
+                    Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.port())) {
+                // After its greeting, the messenger is waiting for the next connection.
+                assertThat(socket.getInputStream().read()).isNotNegative();
+            }
+        }
     }
 
     @Test
@@ -152,7 +177,7 @@ class TcpMessengerTest {
 
     @Test
     void closesTheConnectionOnLargeFrames() throws Exception {
-        TcpMessenger wordy = open("wordy", 0, SECRET, new TcpOptions(200_000, 200_000, 600, 5, 50));
+        TcpMessenger wordy = open("wordy", 0, SECRET, new TcpOptions(200_000, 200_000, SILENCE_MILLIS, 5, 50));
         TcpMessenger b = open("b");
         wordy.send("b", new byte[100_001]);
         awaitReport("b of wordy: a message may have at most 100000 bytes, this one has 100001");
@@ -168,7 +193,7 @@ class TcpMessengerTest {
 
     @Test
     void rejectsOtherProtocols() throws Exception {
-        TcpMessenger a = open("a");
+        TcpMessenger a = open("a", 0, SECRET, SHORT_SILENCE);
         for (byte[] said : List.of(new byte[0], bytes("GET / HTTP/1.1\r\nHost: a\r\n\r\n"), new byte[1000])) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.port())) {
                 socket.setSoTimeout(30_000);
@@ -181,8 +206,11 @@ class TcpMessengerTest {
         }
         assertThat(messages).isEmpty();
         TcpMessenger b = open("b");
-        b.send("a", bytes("still there"));
-        awaitMessages("a<b still there");
+        // This node also closes a messenger's connection after a short silence.
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            b.send("a", bytes("still there"));
+            assertThat(messages).contains("a<b still there");
+        });
     }
 
     @Test
@@ -245,7 +273,7 @@ class TcpMessengerTest {
 
     @Test
     void reconnectsToASilentNode() throws Exception {
-        TcpMessenger a = open("a");
+        TcpMessenger a = open("a", 0, SECRET, SHORT_SILENCE);
         try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             addresses.put("b", new InetSocketAddress(InetAddress.getLoopbackAddress(), mute.getLocalPort()));
             a.send("b", bytes("hello"));
