@@ -118,9 +118,19 @@ final class DocumentOpener {
             if (closing) {
                 outcome.failed(JvmPlatform.CLOSED);
             } else {
-                question.accept(outcome);
+                question.accept(Outcome.<R>then(outcome, result -> handOver(result, outcome)));
             }
         });
+    }
+
+    /* Closing does not wait for a document that arrives after it has begun, so its edits would be lost. */
+    private <R extends @Nullable Object> void handOver(R result, Outcome<R> outcome) {
+        if (closing && result instanceof SharedDocument<?> late) {
+            late.end(null);
+            outcome.failed(JvmPlatform.CLOSED);
+        } else {
+            outcome.succeeded(result);
+        }
     }
 
     /** Creates a document whose id the service chooses. */

@@ -187,6 +187,15 @@ public final class JvmPlatform implements AutoCloseable {
         }
     }
 
+    /** Like {@link #execute(Runnable)}, for a task that completes a future. That fails if the platform is closed. */
+    void execute(CompletableFuture<?> future, Runnable task) {
+        execute(task);
+        if (loop.ended()) {
+            // It may have ended after the caller's check, and then has dropped the task.
+            future.completeExceptionally(new ServiceException(CLOSED));
+        }
+    }
+
     /**
      * Runs a task on the client's thread and waits for it. What it throws is thrown here.
      *
@@ -220,16 +229,10 @@ public final class JvmPlatform implements AutoCloseable {
     }
 
     private void enter(CompletableFuture<?> future, Runnable task) {
-        if (loop.inside()) {
-            task.run();
-        } else if (loop.ended()) {
+        if (!loop.inside() && loop.ended()) {
             future.cancel(false);
         } else {
-            loop.execute(task);
-            if (loop.ended()) {
-                // It may have ended between the check and the call, and then has dropped the task.
-                future.completeExceptionally(new ServiceException(CLOSED));
-            }
+            execute(future, task);
         }
     }
 

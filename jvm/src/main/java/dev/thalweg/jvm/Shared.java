@@ -221,7 +221,7 @@ public abstract class Shared<T> implements AutoCloseable {
         requireOpen();
         CompletableFuture<R> future = platform.future();
         Answer<R> answer = new Answer<>(this, future);
-        platform.execute(() -> {
+        platform.execute(future, () -> {
             if (ended) {
                 answer.fail(new ServiceException(wasClosed()));
                 return;

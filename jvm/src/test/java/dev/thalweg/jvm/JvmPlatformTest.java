@@ -94,13 +94,14 @@ class JvmPlatformTest {
         List<String> rung = new CopyOnWriteArrayList<>();
         Timers timers = machine.platform().timers();
         machine.run(() -> {
-            timers.schedule(400, () -> rung.add("late " + Thread.currentThread().getName()));
+            timers.schedule(3_600_000, () -> rung.add("in an hour"));
             Subscription never = timers.schedule(10, () -> rung.add("never"));
             timers.schedule(0, () -> rung.add("first"));
             timers.schedule(0, () -> {
                 rung.add("second");
                 throw new IllegalStateException("one task's fault");
             });
+            timers.schedule(50, () -> rung.add("late " + Thread.currentThread().getName()));
             never.cancel();
             never.cancel();
             rung.add("now");
@@ -192,6 +193,25 @@ class JvmPlatformTest {
             closed.countDown();
             server.stop(0);
         }
+    }
+
+    /* A caller is in this state if the client closes after the caller has checked that its document is open. */
+    @Test
+    void aQuestionToAValueFailsIfThePlatformHasClosed() {
+        Shared<String> shared = new Shared<>(machine, "value", "", () -> {}) {
+            @Override
+            void flush(Runnable done) {
+                done.run();
+            }
+
+            @Override
+            void release() {}
+        };
+        machine.close();
+        CompletableFuture<String> answer = shared.ask((value, result) -> result.succeeded(value));
+        assertThat(answer).isDone();
+        assertThatThrownBy(answer::join).hasCauseInstanceOf(ServiceException.class)
+                .hasMessageContaining("the client was closed");
     }
 
     private Response send(Request request) {

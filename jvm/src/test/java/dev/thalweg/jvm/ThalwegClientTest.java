@@ -29,4 +29,14 @@ class ThalwegClientTest {
             assertThat(one.id()).isEqualTo("gauges");
         }
     }
+
+    @Test
+    void aDocumentThatArrivesWhileItsClientClosesIsNotOpened() {
+        try (InMemoryService service = ThalwegClient.inMemory()) {
+            ThalwegClient client = service.client("Ada");
+            var created = client.create(DocumentOpener.ROOT, first -> client.close());
+            assertThatThrownBy(() -> created.get(60, TimeUnit.SECONDS)).hasCauseInstanceOf(ServiceException.class)
+                    .hasMessageContaining("the client was closed");
+        }
+    }
 }
