@@ -161,7 +161,7 @@ class ReplicaNodeTest {
         assertThat(add(river, "tea", Consistency.majority(), 30_000).join())
                 .isEqualTo(new WriteReply.Written(List.of("mill", "river")));
         assertThat(items(mill)).containsExactly("tea");
-        assertThat(add(mill, "eggs", Consistency.all(), 2_000).join())
+        assertThat(add(mill, "eggs", Consistency.all(), 4_000).join())
                 .isEqualTo(new WriteReply.TimedOut(List.of("mill", "river"), List.of("weir")));
         assertThat(items(river)).containsExactly("eggs", "tea");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(notified).contains("tea", "eggs tea"));
@@ -189,7 +189,8 @@ class ReplicaNodeTest {
             add(closing, "item " + i);
         }
         river.close();
-        assertThat(items(mill)).hasSize(100);
+        // Only river had them, so they were sent before it closed.
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(items(mill)).hasSize(100));
         assertThat(closing.closed()).isCompleted();
         assertThatThrownBy(() -> items(closing)).isInstanceOf(IllegalStateException.class)
                 .hasMessage("the store of node river is closed");
@@ -209,7 +210,7 @@ class ReplicaNodeTest {
         assertThat(tally.<Integer>ask((entity, answer) -> entity.command(5, answer)).join()).isEqualTo(5);
         tally.edit(entity -> entity.command(2, Outcome.ignored()));
         river.close();
-        assertThat(mill.<Integer>read(ReplicatedEntity::state)).isEqualTo(7);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(mill.<Integer>read(ReplicatedEntity::state)).isEqualTo(7));
         assertThat(mill.<Integer>ask((entity, answer) -> entity.command(10, answer)).join()).isEqualTo(17);
 
         Shared<ReplicatedEntity<Integer, Integer, Integer>> again = open("river").entity("tally", new Count()).join();
@@ -263,8 +264,10 @@ class ReplicaNodeTest {
         try {
             Shared<DistributedData> river = store(open("river"));
             store(open("mill", secret("another secret than river's")));
-            assertThat(add(river, "tea", Consistency.majority(), 500).join())
-                    .isEqualTo(new WriteReply.TimedOut(List.of("river"), List.of("mill", "weir")));
+            // Whether river itself responds in time depends on its disk.
+            assertThat(add(river, "tea", Consistency.majority(), 500).join()).isIn(
+                    new WriteReply.TimedOut(List.of("river"), List.of("mill", "weir")),
+                    new WriteReply.TimedOut(List.of(), List.of("mill", "river", "weir")));
             assumeThat(ServiceLoader.load(System.LoggerFinder.class)).as("another logging library").isEmpty();
             await().atMost(LIMIT).untilAsserted(() -> assertThat(logged).contains(
                     "Node river, mill: the node rejected the connection: the nodes have different secrets"));

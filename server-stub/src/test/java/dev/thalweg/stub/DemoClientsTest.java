@@ -75,8 +75,11 @@ class DemoClientsTest {
     void clientsAboveTheLimitAreRejectedWithTheLimit() throws Exception {
         try (ThalwegClient ada = client()) {
             for (int i = 0; i < MOST; i++) {
-                assertThat(ask(get(ada.attach(document(ada)))).statusCode())
-                        .isEqualTo(200);
+                Container document = document(ada);
+                String id = get(ada.attach(document));
+                // A client that finds nobody in its document leaves.
+                get(ada.connected(document));
+                assertThat(ask(id).statusCode()).isEqualTo(200);
             }
             HttpResponse<String> refused = ask(get(ada.attach(document(ada))));
             assertThat(refused.statusCode()).isEqualTo(400);

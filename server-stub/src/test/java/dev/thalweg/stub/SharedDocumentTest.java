@@ -26,6 +26,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -339,7 +340,10 @@ class SharedDocumentTest {
 
     @Test
     void aTextThatIsStoredOpensWithoutTheService() throws Exception {
-        int port = server.port();
+        // Other tests cannot take this port while the service is stopped.
+        int port = ChildProcess.freePort();
+        server.close();
+        server = start(port);
         ThalwegClient ada = client("Ada");
         SharedDocument<RichText> minutes = get(ada.openText("minutes", folder));
         server.close();

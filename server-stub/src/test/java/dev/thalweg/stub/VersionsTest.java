@@ -161,6 +161,8 @@ class VersionsTest {
         summarize("plan");
         plan.edit(now -> now.write(99));
         get(plan.synced());
+        // The pact also needs Bob's consent.
+        soon(() -> plan.read(now -> now.values().equals(all(99))));
 
         List<DocumentVersion> versions = get(ada.versions("plan"));
         assertThat(versions).hasSize(2);

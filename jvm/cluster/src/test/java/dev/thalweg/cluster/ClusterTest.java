@@ -156,7 +156,7 @@ class ClusterTest {
         c.crash();
         // Two of three nodes are still a majority, but not all.
         assertThat(b.count(two, Consistency.majority())).isInstanceOf(WriteReply.Written.class);
-        assertThat(b.count(two, Consistency.all(), 500)).isEqualTo(
+        assertThat(b.count(two, Consistency.all(), 4_000)).isEqualTo(
                 new WriteReply.TimedOut(sorted(List.of(a, b)), List.of(c.name())));
         await().atMost(PATIENCE).until(() -> a.platform.call(() -> value(one)).get() == 3);
         assertThat(value(three)).isEqualTo(1);

@@ -24,6 +24,7 @@ final class NodeProcess implements AutoCloseable {
     private ChildProcess process;
     private CompletableFuture<String> port;
     private CompletableFuture<String> ready;
+    private CompletableFuture<Void> outputEnded;
     private int asked;
     private boolean stopped;
 
@@ -45,9 +46,8 @@ final class NodeProcess implements AutoCloseable {
         waiting.clear();
         stopped = false;
         ChildProcess started = process;
-        Thread reader = new Thread(() -> read(started, port, ready), "node-" + name);
-        reader.setDaemon(true);
-        reader.start();
+        outputEnded = CompletableFuture.runAsync(() -> read(started, port, ready),
+                Thread.ofPlatform().name("node-" + name).daemon()::start);
     }
 
     private void read(ChildProcess output, CompletableFuture<String> opened, CompletableFuture<String> began) {
@@ -126,6 +126,11 @@ final class NodeProcess implements AutoCloseable {
 
     /** Kills the process, like a power failure. */
     void kill() {
+        if (process.isAlive()) {
+            // ChildProcess.kill would discard the unread output, which may name an element that was removed.
+            ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly);
+            outputEnded.join();
+        }
         process.kill();
     }
 
