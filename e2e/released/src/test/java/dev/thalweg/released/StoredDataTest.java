@@ -45,7 +45,7 @@ class StoredDataTest {
 
     @BeforeAll
     static void start() throws IOException {
-        server = EmbeddedPostgres.start();
+        server = PostgresServer.start();
     }
 
     @AfterAll

@@ -124,7 +124,7 @@ class StoredProductionTest {
 
     /** Returns the URL of a new database with the contents of a dump. */
     private String restore(Path dump) throws IOException, SQLException {
-        EmbeddedPostgres server = EmbeddedPostgres.start();
+        EmbeddedPostgres server = PostgresServer.start();
         started.add(server);
         try (Connection connection = server.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {

@@ -1,5 +1,6 @@
 package dev.thalweg.service.accounts;
 
+import dev.thalweg.service.postgres.TestDatabase;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.Connection;
@@ -14,7 +15,7 @@ class PostgresqlAccountStoreTest extends AccountStoreContract {
 
     @BeforeAll
     static void start() throws IOException {
-        server = EmbeddedPostgres.start();
+        server = TestDatabase.startServer();
     }
 
     @AfterAll

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.testkit.process.ChildProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.sql.Connection;
@@ -61,9 +62,15 @@ public final class TestDatabase {
         return new PostgresSettings("jdbc:postgresql://127.0.0.1:" + port + "/" + name, "postgres", null);
     }
 
+    /** Starts another server, which the caller has to close. */
+    public static EmbeddedPostgres startServer() throws IOException {
+        // The port that the library would choose can be taken while it creates the files of the server.
+        return EmbeddedPostgres.builder().setPort(ChildProcess.freePort()).setPGStartupWait(START).start();
+    }
+
     private static synchronized EmbeddedPostgres server() throws IOException {
         if (server == null) {
-            server = EmbeddedPostgres.builder().setPGStartupWait(START).start();
+            server = startServer();
         }
         return server;
     }
