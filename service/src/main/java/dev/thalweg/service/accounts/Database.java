@@ -1,5 +1,6 @@
 package dev.thalweg.service.accounts;
 
+import dev.thalweg.service.postgres.internal.Migrations;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -32,13 +33,13 @@ public final class Database {
     /** Creates missing tables, and updates those of earlier versions. */
     public static Database open(DataSource source) throws SQLException {
         try {
-            var unused = Flyway.configure(Database.class.getClassLoader()).dataSource(source).table(HISTORY)
+            Migrations.apply(Flyway.configure(Database.class.getClassLoader()).dataSource(source).table(HISTORY)
                     .locations("classpath:dev/thalweg/service/accounts").baselineOnMigrate(true).baselineVersion("0")
-                    .ignoreMigrationPatterns(new String[0]).load().migrate();
-            var unusedAdditions = Flyway.configure(Database.class.getClassLoader()).dataSource(source)
+                    .ignoreMigrationPatterns(new String[0]));
+            Migrations.apply(Flyway.configure(Database.class.getClassLoader()).dataSource(source)
                     .table(HISTORY_OF_ADDITIONS).locations("classpath:dev/thalweg/service/access")
-                    .baselineOnMigrate(true).baselineVersion("0").load().migrate();
-        } catch (FlywayException e) {
+                    .baselineOnMigrate(true).baselineVersion("0"));
+        } catch (FlywayException | SQLException e) {
             throw new SQLException("the tables of accounts cannot be created: " + e.getMessage(), e);
         }
         try (Connection connection = source.getConnection()) {

@@ -1,6 +1,7 @@
 package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.postgres.internal.Migrations;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -189,8 +190,8 @@ public final class PostgresDatabase implements AutoCloseable {
 
     private void migrate(FluentConfiguration flyway) throws StoreException {
         try {
-            var unused = flyway.load().migrate();
-        } catch (FlywayException e) {
+            Migrations.apply(flyway);
+        } catch (FlywayException | SQLException e) {
             throw new StoreException("cannot create or update the tables in " + name + ": " + e.getMessage(), e);
         }
     }
