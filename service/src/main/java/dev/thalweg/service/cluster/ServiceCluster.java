@@ -14,7 +14,6 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +34,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.remote.BoundAddressesExtension;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +136,8 @@ public final class ServiceCluster implements AutoCloseable {
                             cluster.complete(startPekko(encryption));
                         }
                     }
-                } catch (IOException | RuntimeException e) {
+                } catch (Exception e) {
+                    // Pekko also throws checked exceptions that it does not declare.
                     joined.completeExceptionally(new IOException("The cluster cannot be started: " + e, e));
                 }
             });
@@ -152,13 +153,12 @@ public final class ServiceCluster implements AutoCloseable {
         }
     }
 
-    private Cluster startPekko(@Nullable Encryption encryption) throws IOException {
-        int pekkoPort = freePort();
+    private Cluster startPekko(@Nullable Encryption encryption) {
         Config own = ConfigFactory.parseMap(Map.of(
                 ARTERY + "canonical.hostname", address.host(),
                 ARTERY + "canonical.port", address.port(),
                 ARTERY + "bind.hostname", InetAddress.getLoopbackAddress().getHostAddress(),
-                ARTERY + "bind.port", pekkoPort,
+                ARTERY + "bind.port", 0,
                 ARTERY + "transport", encryption == null ? "tcp" : "tls-tcp",
                 "pekko.cluster.failure-detector.acceptable-heartbeat-pause", options.heartbeatPause(),
                 "pekko.cluster.split-brain-resolver.stable-after", options.stableTime()));
@@ -167,7 +167,7 @@ public final class ServiceCluster implements AutoCloseable {
                 .withFallback(ConfigFactory.load())));
         ActorSystem system = ActorSystem.create(NAME,
                 encryption == null ? setup : setup.and(SSLEngineProviderSetup.create(unused -> encryption)));
-        sockets.accept(pekkoPort, encryption);
+        sockets.accept(pekkoPort(system), encryption);
         started.complete(system);
         system.actorOf(Props.create(NodeWatcher.class, () -> new NodeWatcher(this)), "thalweg-nodes");
         // A supervisor starts the service again, so that it joins as a new node.
@@ -183,10 +183,13 @@ public final class ServiceCluster implements AutoCloseable {
         });
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+    private static int pekkoPort(ActorSystem system) {
+        return BoundAddressesExtension.get(system).boundAddresses().values().head().head().getPort().orElseThrow();
+    }
+
+    /** Returns the port at which Pekko listens on the loopback interface, when it has started. */
+    int pekkoPort() {
+        return pekkoPort(started.join());
     }
 
     /**

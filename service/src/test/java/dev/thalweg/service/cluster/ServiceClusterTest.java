@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
@@ -102,13 +103,30 @@ class ServiceClusterTest {
                         .isEqualTo(PATIENT.stableTime());
                 assertThat(pekko.getDuration("cluster.failure-detector.acceptable-heartbeat-pause"))
                         .isEqualTo(PATIENT.heartbeatPause());
-                assertRequiresTheKey(pekko.getInt("remote.artery.bind.port"),
+                assertRequiresTheKey(nodes.get(0).cluster.pekkoPort(),
                         new Credentials(TestDatabase.query(database.pool(), "SELECT credentials FROM cluster_node")));
             } finally {
                 for (Future<Boolean> stopped : nodes.stream().map(node -> threads.submit(node::stop)).toList()) {
                     stopped.get(SECONDS, TimeUnit.SECONDS);
                 }
             }
+        }
+    }
+
+    @Test
+    void joiningFailsIfPekkoThrowsACheckedException() throws Exception {
+        System.setProperty("pekko.logging-filter", "org.example.Missing");
+        ConfigFactory.invalidateCaches();
+        try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create());
+                EventLoops loops = new EventLoops(1);
+                ServiceCluster cluster = ServiceCluster
+                        .start(new ClusterSettings("127.0.0.1", ChildProcess.freePort(), List.of()), loops.next())) {
+            assertThatThrownBy(() -> cluster.join(database.pool()).toCompletableFuture().get(SECONDS, TimeUnit.SECONDS))
+                    .hasMessageContaining("The cluster cannot be started")
+                    .hasRootCauseInstanceOf(ClassNotFoundException.class);
+        } finally {
+            System.clearProperty("pekko.logging-filter");
+            ConfigFactory.invalidateCaches();
         }
     }
 
