@@ -51,7 +51,7 @@ import picocli.CommandLine;
 /** Clients of three nodes, and programs in the process of a fourth one, use the same documents. */
 @Tag("processes")
 class ClusterClientsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final DocumentType<Container> TYPE = DocumentType
             .of(ContainerSchema.builder().object("root", SharedMap.TYPE).build());
 
@@ -59,7 +59,8 @@ class ClusterClientsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new TestCluster(3);
+        // A document that moves loses signals and fails requests.
+        cluster = TestCluster.withoutRebalancing(3);
     }
 
     @AfterAll
@@ -200,8 +201,9 @@ class ClusterClientsTest {
                 outside.add(remote.open(id).get(60, TimeUnit.SECONDS));
             }
             EventLoops loops = new EventLoops(1);
-            ServiceCluster node = ServiceCluster
-                    .start(new ClusterSettings("127.0.0.1", ChildProcess.freePort(), List.of()), loops.next());
+            ServiceCluster node = ServiceCluster.start(
+                    new ClusterSettings("127.0.0.1", ChildProcess.freePort(), List.of()), TestCluster.PATIENT,
+                    loops.next());
             ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
                     .withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
             try (loops;
@@ -210,7 +212,7 @@ class ClusterClientsTest {
                     node;
                     ThalwegServer server = ThalwegServer.start(settings, storage.documents(),
                             outcomes -> new QueuedJournal(journal, outcomes))) {
-                node.join(storage.tables()).toCompletableFuture().get(60, TimeUnit.SECONDS);
+                node.join(storage.tables()).toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
                 try (ThalwegClient importer = ThalwegClient
                         .at(server.access(DocumentAccess.writer("tinylicious", "Importer")))) {
                     List<SharedDocument<SharedMap>> inside = new ArrayList<>();

@@ -50,7 +50,7 @@ final class ClusterLoad implements AutoCloseable {
         final SharedDocument<SharedMap> document;
         final String key;
         final Map<String, Integer> seen = new HashMap<>();
-        volatile int written;
+        private int written;
         volatile long longest;
         volatile int turns;
 
@@ -76,7 +76,8 @@ final class ClusterLoad implements AutoCloseable {
             }
         }
 
-        void write() {
+        /* Synchronized, so that no turn is under way after a call of written(). */
+        synchronized void write() {
             if (ended) {
                 return;
             }
@@ -93,6 +94,11 @@ final class ClusterLoad implements AutoCloseable {
                     PAUSE.execute(this::write);
                 }
             });
+        }
+
+        /** Returns the last number, which is final once the load has ended. */
+        synchronized int written() {
+            return written;
         }
     }
 
@@ -147,8 +153,8 @@ final class ClusterLoad implements AutoCloseable {
         ended = true;
         Map<String, Map<String, Integer>> expected = new HashMap<>();
         for (Copy copy : copies) {
+            expected.computeIfAbsent(copy.document.id(), id -> new HashMap<>()).put(copy.key, copy.written());
             copy.document.synced().get(120, TimeUnit.SECONDS);
-            expected.computeIfAbsent(copy.document.id(), id -> new HashMap<>()).put(copy.key, copy.written);
         }
         assertThat(faults).isEmpty();
         try (PostgresDatabase database = PostgresDatabase.open(settings);

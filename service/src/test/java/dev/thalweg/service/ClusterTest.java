@@ -104,7 +104,9 @@ class ClusterTest {
 
     private static void replace(TestCluster.Node node, @Nullable String jar, ClusterLoad load) throws Exception {
         load.mark();
-        assertThat(node.process().terminate()).isEqualTo(143);
+        // Handing over and leaving can take longer than terminate() waits.
+        assertThat(ProcessHandle.of(node.process().pid()).orElseThrow().destroy()).isTrue();
+        assertThat(node.process().awaitExit()).as(node.process()::log).isEqualTo(143);
         await().atMost(LIMIT).until(load::recovered);
         node.launch(jar);
         node.awaitReady();

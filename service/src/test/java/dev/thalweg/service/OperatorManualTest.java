@@ -189,11 +189,13 @@ class OperatorManualTest {
     /** Writes the settings of three nodes, and returns their ports. */
     private List<Integer> configureNodes() throws Exception {
         List<Integer> ports = new ArrayList<>();
+        // Ten times as long, because no node is to be removed here.
+        String times = block(CLUSTERS, "cluster-stable-time").replace("\n", "0\n");
         for (int node = 0; node < 3; node++) {
             ports.add(ChildProcess.freePort());
             operator.write(node + ".conf", block(CLUSTERS, "cluster = ")
                     .replace("10.0.0.1:7072", "127.0.0.1:" + ChildProcess.freePort()).replace("10.0.0.1", "127.0.0.1")
-                    + block(CLUSTERS, "cluster-stable-time") + "port = " + ports.get(node));
+                    + times + "port = " + ports.get(node));
         }
         return ports;
     }

@@ -3,6 +3,7 @@ package dev.thalweg.service;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ import java.util.Map;
  * @param address the URL that it printed when it was ready
  */
 public record ServiceProcess(ChildProcess process, String address) implements AutoCloseable {
+    /* A start takes half a minute while other tests start their clusters. */
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
     /** Starts the service and waits until it is ready. */
     public static ServiceProcess start(Map<String, String> environment, String... arguments) throws IOException {
         ChildProcess process = launch(environment, arguments);
@@ -33,7 +37,7 @@ public record ServiceProcess(ChildProcess process, String address) implements Au
     static ProcessCommand command(Map<String, String> environment, String... arguments) {
         List<String> all = new ArrayList<>(javaArguments());
         all.addAll(List.of(arguments));
-        return ProcessCommand.java(all).environment(environment);
+        return ProcessCommand.java(all).environment(environment).limit(LIMIT);
     }
 
     /** Returns the arguments of {@code java} that start the program. */

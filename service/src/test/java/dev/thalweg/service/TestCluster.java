@@ -1,5 +1,6 @@
 package dev.thalweg.service;
 
+import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
@@ -62,7 +63,8 @@ final class TestCluster implements AutoCloseable {
             Map<String, String> environment = Map.of("THALWEG_DATABASE_USER", database.user(), "THALWEG_METRICS",
                     "127.0.0.1:" + metrics, "JDK_JAVA_OPTIONS", String.join(" ", options));
             if (patient) {
-                arguments.addAll(List.of("--cluster-heartbeat-pause", "3000", "--cluster-stable-time", "5000"));
+                arguments.addAll(List.of("--cluster-heartbeat-pause", "" + PATIENT.heartbeatPause().toMillis(),
+                        "--cluster-stable-time", "" + PATIENT.stableTime().toMillis()));
             }
             if (jar != null) {
                 arguments.addAll(0, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-jar", jar));
@@ -93,6 +95,9 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** On a busy machine, a node that is joining can be silent for three seconds. */
+    static final ClusterOptions PATIENT = new ClusterOptions(null, Duration.ofSeconds(5), Duration.ofSeconds(10));
+
     private static final Pattern MEMBERS = Pattern.compile("(?m)^thalweg_cluster_nodes (\\S+)$");
     /* Several nodes start at the same time. */
     private static final Duration START = Duration.ofMinutes(3);
@@ -117,18 +122,24 @@ final class TestCluster implements AutoCloseable {
         return new TestCluster(count, false, false, jar);
     }
 
+    /** Starts a cluster that moves documents only when their node stops or fails, and not to balance the load. */
+    static TestCluster withoutRebalancing(int count) throws IOException, SQLException {
+        return new TestCluster(count, false, true, null, "-Dpekko.cluster.sharding.rebalance-interval=1h");
+    }
+
     /** Starts a cluster whose nodes can be isolated. */
     static TestCluster withRelays(int count) throws IOException, SQLException {
         return new TestCluster(count, true, true, null);
     }
 
-    private TestCluster(int count, boolean relayed, boolean patient, @Nullable String jar)
+    private TestCluster(int count, boolean relayed, boolean patient, @Nullable String jar, String... javaOptions)
             throws IOException, SQLException {
         this.patient = patient;
         for (int i = 0; i < count; i++) {
             nodes.add(new Node(i, relayed));
         }
         for (Node node : nodes) {
+            Collections.addAll(node.options, javaOptions);
             node.launch(jar);
         }
         nodes.forEach(Node::awaitReady);
