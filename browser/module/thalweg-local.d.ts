@@ -321,7 +321,8 @@ export class Session<Change = Edit | TableChange> {
     /**
      * Closes the session permanently. Pending edits are stored and sent before, for at most five seconds and not while
      * disconnected. All promises that are pending then reject. The document remains usable, but later edits are not stored.
-     * The promise rejects if there are edits that the server lacks and the store failed to write.
+     * The promise rejects if there are edits that the server lacks and the store failed to write. Within the five seconds,
+     * it also waits until the session no longer uses its folder.
      */
     close(): Promise<void>;
     /** @deprecated Use {@link close}. This method does not send pending edits. */

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readdirSync } from "node:fs";
 import { appendFile, readdir, readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
@@ -54,6 +55,8 @@ assert.equal(await run("second"), "refused");
 const other = await openText("agenda", { ...options, store });
 await other.session.close();
 await online.session.close();
+// Synchronously, because the folder must be free for another process at once.
+assert.deepEqual(readdirSync(store).filter((name) => name.startsWith("lock.")), []);
 console.log("one process");
 
 assert.equal(await run("killed"), "synced");

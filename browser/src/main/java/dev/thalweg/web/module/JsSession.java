@@ -238,7 +238,7 @@ public final class JsSession {
     private void release() {
         if (store != null && !released) {
             released = true;
-            store.text.close(store.release);
+            store.close();
         }
     }
 
@@ -393,30 +393,57 @@ public final class JsSession {
     }
 
     private void endWhenSynced(Outcome<Boolean> outcome) {
-        boolean[] over = {false};
-        Runnable finish = () -> {
-            if (!over[0]) {
-                over[0] = true;
-                Failure loss = store == null || released ? null : store.text.loss();
-                end();
-                if (loss == null) {
-                    outcome.succeeded(true);
-                } else {
-                    outcome.failed(loss);
-                }
-            }
-        };
-        Subscription timeout = timers.schedule(CLOSE_MILLIS, finish);
-        Runnable done = () -> {
-            timeout.cancel();
-            finish.run();
-        };
+        Closing closing = new Closing(outcome);
         if (session.state() == SyncSession.State.CONNECTING || session.state() == SyncSession.State.ONLINE) {
-            document.whenSynced(DeviceStore.always(done));
+            document.whenSynced(DeviceStore.always(closing::finish));
         } else if (store == null) {
-            done.run();
+            closing.finish();
         } else {
-            store.text.whenStored(DeviceStore.always(done));
+            store.text.whenStored(DeviceStore.always(closing::finish));
+        }
+    }
+
+    /** A call of {@link #close}. It ends when another process can use the store, or when the time is over. */
+    private final class Closing {
+        private final Outcome<Boolean> outcome;
+        private final Subscription timeout;
+        private @Nullable Failure loss;
+        private boolean finished;
+        private boolean answered;
+
+        Closing(Outcome<Boolean> outcome) {
+            this.outcome = outcome;
+            timeout = timers.schedule(CLOSE_MILLIS, () -> {
+                finish();
+                answer();
+            });
+        }
+
+        void finish() {
+            if (finished) {
+                return;
+            }
+            finished = true;
+            loss = store == null || released ? null : store.text.loss();
+            end();
+            if (store == null) {
+                answer();
+            } else {
+                store.whenReleased(this::answer);
+            }
+        }
+
+        private void answer() {
+            if (answered) {
+                return;
+            }
+            answered = true;
+            timeout.cancel();
+            if (loss == null) {
+                outcome.succeeded(true);
+            } else {
+                outcome.failed(loss);
+            }
         }
     }
 

@@ -7,7 +7,9 @@ import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserTimers;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
@@ -20,10 +22,12 @@ final class TextStore<C> {
     final @Nullable Failure damage;
     /** Must be called after each edit, in the same turn of the event loop. */
     final Runnable edited;
-    /** Releases the database or the file, after the text has been closed. */
-    final Runnable release;
+    /* Releases the database or the file, and then runs a task. */
+    private final Consumer<Runnable> release;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private boolean released;
 
-    private TextStore(StoredDocument<C> text, @Nullable Failure damage, Runnable edited, Runnable release) {
+    private TextStore(StoredDocument<C> text, @Nullable Failure damage, Runnable edited, Consumer<Runnable> release) {
         this.text = text;
         this.damage = damage;
         this.edited = edited;
@@ -42,17 +46,39 @@ final class TextStore<C> {
             DatabaseStore.open(name, Outcome.then(outcome, store -> StoredDocument.open(store, url, adopt, replica,
                     new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
                         store.watch(text);
-                        outcome.succeeded(new TextStore<>(text, null, store::edited, store::close));
+                        outcome.succeeded(new TextStore<>(text, null, store::edited, then -> {
+                            store.close();
+                            then.run();
+                        }));
                     }))));
             return;
         }
         FolderStore.call(openFile, Js.out(name), Js.out(url.documentId()), Outcome.then(outcome, file -> {
-            Runnable release = () -> FolderStore.call(Js.member(file, "close"), file, file, Outcome.ignored());
-            Outcome<Boolean> failed = releasing(release, outcome);
+            Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
+                    DeviceStore.always(then));
+            Outcome<Boolean> failed = releasing(() -> release.accept(() -> {}), outcome);
             FolderStore.of(file, Outcome.then(failed, store -> StoredDocument.open(store, url, adopt, replica,
                     new BrowserTimers(), Outcome.then(failed, text -> outcome
                             .succeeded(new TextStore<>(text, store.takeDamage(), () -> {}, release))))));
         }));
+    }
+
+    /** Makes a last attempt to store all edits, and releases the database or the file. Call it once. */
+    void close() {
+        text.close(() -> release.accept(() -> {
+            released = true;
+            waiting.forEach(Runnable::run);
+            waiting.clear();
+        }));
+    }
+
+    /** Runs a task when {@link #close} has ended. */
+    void whenReleased(Runnable task) {
+        if (released) {
+            task.run();
+        } else {
+            waiting.add(task);
+        }
     }
 
     /** Returns an outcome that runs a task after a failure, and then passes the failure on. */
