@@ -55,7 +55,9 @@ assert.deepEqual([ada.initialObjects.names.size, ada.initialObjects.votes.value,
 assert.equal(ada.undo(), false);
 assert.equal(ada.redo(), true);
 await ada.synced();
-await until("Bob has the edit again", () => bob.initialObjects.votes.value === 11);
+// Bob also has 11 votes before he receives the undo.
+await until("Bob has the edit again", () => bob.sequenceNumber >= ada.sequenceNumber);
+assert.equal(bob.initialObjects.votes.value, 11);
 assert.deepEqual(seen, [["Ada", 11]]);
 console.log("undo");
 

@@ -81,7 +81,9 @@ for (const [kind, { open, add, words }] of Object.entries(kinds)) {
     await cp(path("desktop"), path("laptop"), { recursive: true, filter: (file) => !file.includes("lock.") });
     await write("laptop", "brace", true);
     const other = await inStore("desktop");
+    other.session.disconnect(); // Otherwise it may send the edit before the writer has checked that it is dirty.
     await write("desktop", "clamp", false);
+    other.session.connect();
     await other.session.synced();
     await other.session.close();
 

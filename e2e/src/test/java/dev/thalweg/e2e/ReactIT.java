@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("interop")
 class ReactIT {
     private static final String PROJECT = "e2e/react";
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
@@ -24,9 +26,9 @@ class ReactIT {
         try (ServiceProcess empty = ServiceProcess.start(Files.createDirectory(folder.resolve("service")))) {
             // The package is a link, and must find React in the project.
             assertThat(ProcessCommand.of("node", "--preserve-symlinks", "hooks.mjs", browser.server().address(""),
-                    empty.address(""), folder.toString()).folder(project).run().lines()).containsExactly("sharing",
-                            "hiding", "unsent", "failures", "cards", "sources", "status", "presence", "handles",
-                            "replacement", "server", "text");
+                    empty.address(""), folder.toString()).folder(project).limit(LIMIT).run().lines())
+                    .containsExactly("sharing", "hiding", "unsent", "failures", "cards", "sources", "status",
+                            "presence", "handles", "replacement", "server", "text");
         }
     }
 
@@ -34,6 +36,6 @@ class ReactIT {
     void typesAreInferred() throws Exception {
         assertThat(ProcessCommand.of("node", "node_modules/typescript/bin/tsc", "--noEmit", "--strict", "--target",
                 "es2022", "--module", "nodenext", "--jsx", "react-jsx", "--preserveSymlinks", "--skipLibCheck",
-                "inferred.tsx").folder(Samples.install(PROJECT)).run()).isEmpty();
+                "inferred.tsx").folder(Samples.install(PROJECT)).limit(LIMIT).run()).isEmpty();
     }
 }
