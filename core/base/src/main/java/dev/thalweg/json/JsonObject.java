@@ -167,6 +167,11 @@ public final class JsonObject implements JsonValue {
         return builder.put(name, value).build();
     }
 
+    /** Returns an object with the same names and other values. The array must not be changed afterwards. */
+    JsonObject withValues(JsonValue[] others) {
+        return size == 0 ? EMPTY : new JsonObject(names, others, size);
+    }
+
     private int checkPlace(int place) {
         if (place < 0 || place >= size) {
             throw new IllegalArgumentException("index " + place + " in an object with " + size + " members");

@@ -1,6 +1,6 @@
 package dev.thalweg.json;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +19,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class JsonReader {
+    private static final JsonValue[] NO_VALUES = {};
+    /* An int holds every number with this many digits. */
+    private static final int INT_DIGITS = 9;
+    /* The most frequent numbers by far: kinds, versions and indexes into tables. */
+    private static final JsonNumber[] DIGITS = new JsonNumber[10];
+
+    static {
+        for (int i = 0; i < DIGITS.length; i++) {
+            DIGITS[i] = new JsonNumber(i);
+        }
+    }
+
     private final String text;
     private final int length;
     private final int maxDepth;
@@ -26,6 +38,11 @@ public final class JsonReader {
     private int depth;
     /* Whether no member or element of the innermost open object or array has been read yet. */
     private boolean first;
+    /* The elements of all arrays that value() is reading, those of the innermost last. */
+    private JsonValue[] elements = NO_VALUES;
+    private int elementCount;
+    /* Reused for all strings with escapes. */
+    private @Nullable StringBuilder unescaped;
 
     /**
      * Creates a reader at the beginning of a text.
@@ -44,8 +61,13 @@ public final class JsonReader {
 
     /** Returns the first character of the next value or closing bracket, or 0 at the end of the text. */
     public char peek() {
-        skipSpace();
-        return offset < length ? text.charAt(offset) : 0;
+        for (; offset < length; offset++) {
+            char c = text.charAt(offset);
+            if (c > ' ' || c != ' ' && c != '\n' && c != '\r' && c != '\t') {
+                return c;
+            }
+        }
+        return 0;
     }
 
     /** Returns whether the next value is null, without reading it. */
@@ -67,13 +89,15 @@ public final class JsonReader {
      * Reads the name of the next member, whose value must be read next. Returns null and leaves the object at its end.
      */
     public @Nullable String nextName() throws ProtocolException {
+        return nextName("");
+    }
+
+    private @Nullable String nextName(String likely) throws ProtocolException {
         if (!next('}')) {
             return null;
         }
-        skipSpace();
-        String name = string();
-        skipSpace();
-        if (offset >= length || text.charAt(offset) != ':') {
+        String name = string(likely);
+        if (peek() != ':') {
             throw unexpected("a colon");
         }
         offset++;
@@ -87,30 +111,40 @@ public final class JsonReader {
 
     /** Reads a string. */
     public String string() throws ProtocolException {
+        return string("");
+    }
+
+    /* Returns the likely string itself, instead of a copy, if the text has it without escapes. */
+    private String string(String likely) throws ProtocolException {
         if (peek() != '"') {
             throw unexpected("a string");
         }
         int start = ++offset;
-        while (offset < length) {
-            char c = text.charAt(offset);
-            if (c == '"') {
-                return text.substring(start, offset++);
-            }
-            if (c == '\\') {
-                return escapedString(start);
-            }
-            if (c < ' ') {
-                throw unexpected("an escaped control character");
-            }
-            offset++;
+        if (!skipPlain()) {
+            return escapedString(start);
         }
-        throw unexpected("the end of a string");
+        int end = offset++;
+        return end - start == likely.length() && text.startsWith(likely, start) ? likely : text.substring(start, end);
     }
 
     /** Reads a number. */
     public double number() throws ProtocolException {
-        skipSpace();
+        char c = peek();
         int start = offset;
+        // Most numbers are small integers, which are checked and converted in one pass.
+        int whole = 0;
+        int at = start;
+        while (c >= '0' && c <= '9' && at - start < INT_DIGITS) {
+            whole = whole * 10 + (c - '0');
+            c = ++at < length ? text.charAt(at) : 0;
+            if (c == ',' || c == ']' || c == '}') {
+                offset = at;
+                return whole;
+            }
+            if (whole == 0) {
+                break;
+            }
+        }
         skipNumber();
         return JsonNumbers.parse(text, start, offset);
     }
@@ -154,9 +188,14 @@ public final class JsonReader {
 
     /** Reads any value. */
     public JsonValue value() throws ProtocolException {
+        return value(JsonNull.NULL);
+    }
+
+    /* The similar value has been read before, and objects in it are likely to have the same names. */
+    private JsonValue value(JsonValue similar) throws ProtocolException {
         switch (peek()) {
             case '{' -> {
-                return object();
+                return object(similar instanceof JsonObject object ? object : JsonObject.EMPTY);
             }
             case '[' -> {
                 return array();
@@ -172,7 +211,9 @@ public final class JsonReader {
                 return JsonNull.NULL;
             }
             default -> {
-                return new JsonNumber(number());
+                double number = number();
+                return number >= 0 && number < DIGITS.length && number == (int) number ? DIGITS[(int) number]
+                        : new JsonNumber(number);
             }
         }
     }
@@ -216,10 +257,26 @@ public final class JsonReader {
         }
     }
 
-    private JsonObject object() throws ProtocolException {
+    /* An object with the same names in the same order as the similar one shares them with it. */
+    private JsonObject object(JsonObject similar) throws ProtocolException {
         beginObject();
+        int size = similar.size();
+        JsonValue[] values = size == 0 ? NO_VALUES : new JsonValue[size];
+        int count = 0;
+        String name;
+        while ((name = nextName(count < size ? similar.name(count) : "")) != null && count < size
+                && name.equals(similar.name(count))) {
+            values[count] = value(similar.value(count));
+            count++;
+        }
+        if (name == null && count == size) {
+            return similar.withValues(values);
+        }
         JsonObject.Builder builder = JsonObject.builder();
-        for (String name = nextName(); name != null; name = nextName()) {
+        for (int i = 0; i < count; i++) {
+            builder.put(similar.name(i), values[i]);
+        }
+        for (; name != null; name = nextName()) {
             builder.put(name, value());
         }
         return builder.build();
@@ -227,11 +284,21 @@ public final class JsonReader {
 
     private JsonArray array() throws ProtocolException {
         beginArray();
-        List<JsonValue> values = new ArrayList<>();
+        int from = elementCount;
+        JsonValue lastObject = JsonNull.NULL;
         while (nextElement()) {
-            values.add(value());
+            JsonValue element = value(lastObject);
+            if (element instanceof JsonObject) {
+                lastObject = element;
+            }
+            if (elementCount == elements.length) {
+                elements = Arrays.copyOf(elements, 2 * elementCount + 8);
+            }
+            elements[elementCount++] = element;
         }
-        return values.isEmpty() ? JsonArray.EMPTY : new JsonArray(values);
+        int to = elementCount;
+        elementCount = from;
+        return from == to ? JsonArray.EMPTY : new JsonArray(List.of(Arrays.copyOfRange(elements, from, to)));
     }
 
     private void begin(char bracket, String wanted) throws ProtocolException {
@@ -266,46 +333,45 @@ public final class JsonReader {
     }
 
     private String escapedString(int start) throws ProtocolException {
-        // Has room for the text before the first escape, which is often the line break at the end.
-        StringBuilder builder = new StringBuilder(offset - start + 16);
-        int from = start;
-        while (offset < length) {
-            char c = text.charAt(offset);
-            if (c == '"') {
-                builder.append(text, from, offset++);
-                return builder.toString();
-            }
-            if (c < ' ') {
-                throw unexpected("an escaped control character");
-            }
-            if (c == '\\') {
-                builder.append(text, from, offset);
-                offset++;
-                builder.append(escape());
-                from = offset;
-            } else {
-                offset++;
-            }
+        StringBuilder builder = unescaped;
+        if (builder == null) {
+            // Has room for the text before the first escape, which is often the line break at the end.
+            builder = new StringBuilder(offset - start + 16);
+            unescaped = builder;
         }
-        throw unexpected("the end of a string");
+        builder.setLength(0);
+        int from = start;
+        do {
+            builder.append(text, from, offset++);
+            builder.append(escape());
+            from = offset;
+        } while (!skipPlain());
+        builder.append(text, from, offset++);
+        return builder.toString();
     }
 
     private void skipString() throws ProtocolException {
         offset++;
-        while (offset < length) {
-            char c = text.charAt(offset);
-            if (c == '"') {
-                offset++;
-                return;
-            }
-            if (c < ' ') {
-                throw unexpected("an escaped control character");
-            }
+        while (!skipPlain()) {
             offset++;
-            if (c == '\\') {
-                escape();
+            escape();
+        }
+        offset++;
+    }
+
+    /* Moves to the next quote or backslash of a string, and returns whether it is the quote. */
+    private boolean skipPlain() throws ProtocolException {
+        for (int at = offset; at < length; at++) {
+            char c = text.charAt(at);
+            if (c == '"' || c == '\\' || c < ' ') {
+                offset = at;
+                if (c < ' ') {
+                    throw unexpected("an escaped control character");
+                }
+                return c == '"';
             }
         }
+        offset = length;
         throw unexpected("the end of a string");
     }
 
@@ -406,13 +472,7 @@ public final class JsonReader {
     }
 
     private void skipSpace() {
-        while (offset < length) {
-            char c = text.charAt(offset);
-            if (c != ' ' && c != '\n' && c != '\r' && c != '\t') {
-                return;
-            }
-            offset++;
-        }
+        var unused = peek();
     }
 
     private ProtocolException unexpected(String wanted) {

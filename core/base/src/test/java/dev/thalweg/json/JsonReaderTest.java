@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +23,8 @@ class JsonReaderTest {
         "{\"a\":1]",
         "{\"a\":1}}", "[]]", "[] []", "{} x", "\u00a01", "\ufeff1", "\u000b1", "\f1", "// c\n1", "/**/1", "1//",
         "[1]//",
-        "\u0660", "\uff11", "null null", "\u0000", "1\u0000", "[1\u0000]"})
+        "\u0660", "\uff11", "null null", "\u0000", "1\u0000", "[1\u0000]", "[01]", "[00]", "[1.]", "[1e]", "[1a]", "[12",
+        "[{\"a\\\"\":1},{\"a\"\":1}]", "[{\"\\n\":1},{\"\n\":1}]", "[{\"a\":1},{\"a\":1,}]"})
     void rejectsInvalidJson(String text) {
         assertThatThrownBy(() -> JsonValue.parse(text)).isInstanceOf(ProtocolException.class)
                 .hasMessageContaining("offset");
@@ -50,6 +52,33 @@ class JsonReaderTest {
                 .isEqualTo(JsonValue.of("\"\\/\b\f\n\r\tA\u00e9\ud83d\ude00\ud800\0"));
         assertThat(JsonValue.parse("\"a\u007f\u2028\ud83d\ude00\\\"b\"")).isEqualTo(
                 JsonValue.of("a\u007f\u2028\ud83d\ude00\"b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "9", "10", "0.5", "7.25", "1e2", "1E2", "-3", "999999999", "1000000000", "2147483648",
+        "4294967297", "123456789.5", "123456789e1"})
+    void readsANumberBeforeEveryDelimiter(String number) throws Exception {
+        JsonValue expected = JsonValue.of(Double.parseDouble(number));
+        assertThat(JsonValue.parse("[#,# ,{\"a\":#},#]".replace("#", number)))
+                .isEqualTo(JsonArray.of(expected, expected, JsonObject.of("a", expected), expected));
+    }
+
+    /** Objects in an array share their names where possible. */
+    @Test
+    void readsAnObjectIndependentlyOfTheOneBefore() throws Exception {
+        List<String> objects = Stream.of("{}", "{'':1}", "{'a':2}", "{'ab':3}", "{'\\u0061':4}", "{'a':5,'b':6}",
+                "{'b':7,'a':8}", "{'a':9,'a':10}", "{'a':1,'b':2,'a':3}", "{'a':{'a':1},'b':[{'b':[2]},{'b':[]}]}",
+                "{'a':{'b':1},'b':{}}", "{'\\\\n':'x\\ty'}", "{'\\n':'\\u20ac\\n'}",
+                "{'a':1,'b':2,'c':3,'d':4,'e':5,'f':6,'g':7,'h':8,'i':9}").map(text -> text.replace('\'', '"')).toList();
+        for (String one : objects) {
+            for (String other : objects) {
+                JsonValue both = JsonValue.parse("[" + one + "," + other + "," + other + "]");
+                JsonValue alone = JsonValue.parse(other);
+                JsonArray expected = JsonArray.of(JsonValue.parse(one), alone, alone);
+                assertThat(expected).isEqualTo(both);
+                assertThat(both.toJson()).isEqualTo(expected.toJson());
+            }
+        }
     }
 
     @Test
