@@ -133,7 +133,7 @@ final class BatchReader {
         }
         Shape shape = shapes[index];
         switch (shape.kind) {
-            case NODE -> node(shape);
+            case NODE -> stack.add(node(shape));
             case ANY -> read(index(next()));
             case INLINE -> repeat(shape.inner, shape.length);
             case NESTED -> nested(shape.inner);
@@ -179,7 +179,7 @@ final class BatchReader {
         at = resume;
     }
 
-    private void node(Shape shape) throws ProtocolException {
+    private Node node(Shape shape) throws ProtocolException {
         String type = shape.type == null ? forest.intern(identifier(next())) : shape.type;
         NodeSchema schema = shape.type == null ? forest.schemaOf(type) : shape.schema;
         JsonValue value = value(shape.value);
@@ -202,10 +202,17 @@ final class BatchReader {
             stream = outer;
             at = resume;
         }
-        stack.add(node);
+        return node;
     }
 
     private void field(Node node, String key, int shape) throws ProtocolException {
+        // Most fields are one node of a known shape, which need not pass through the stack.
+        if (shapes[shape].kind == NODE && depth < MAX_DEPTH && !node.isArray() && node.value() == null) {
+            depth++;
+            node.put(key, node(shapes[shape]));
+            depth--;
+            return;
+        }
         int from = stack.size();
         read(shape);
         int count = stack.size() - from;
