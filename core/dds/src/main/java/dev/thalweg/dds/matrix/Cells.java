@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +23,14 @@ final class Cells {
 
     private final List<Line> rows = new ArrayList<>();
     private final List<Line> columns = new ArrayList<>();
+    private final IntSupplier width = this::columnNumbers;
     private final ArrayDeque<Integer> freeNumbers = new ArrayDeque<>();
     /* In the order of their sequence numbers. */
     private final ArrayDeque<Protection> protections = new ArrayDeque<>();
+
+    RowCells newRow() {
+        return new RowCells(width);
+    }
 
     void add(Line line) {
         if (line.cells != null) {

@@ -3,6 +3,8 @@ package dev.thalweg.dds.matrix;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ final class HandleGrid {
         void visit(int row, int column, JsonValue value) throws ProtocolException;
     }
 
+    private static final String WHAT = "the cells of a matrix";
     private static final int LEVELS = 4;
     private static final int FANOUT = 256;
 
@@ -67,30 +70,48 @@ final class HandleGrid {
         return root.toJson();
     }
 
-    static void read(JsonValue json, Visitor visitor) throws ProtocolException {
-        JsonArray top = JsonCasts.array(json, "the cells of a matrix");
-        for (int i = 0; i < top.size(); i++) {
-            read(top.get(i), LEVELS, gather(i >>> 1), gather(i), visitor);
+    /** Reads a grid from its text, so that its arrays and values are never all in memory. */
+    static void read(JsonReader reader, Visitor visitor) throws ProtocolException {
+        beginArray(reader, WHAT);
+        for (int i = 0; reader.nextElement(); i++) {
+            read(reader, LEVELS, gather(i >>> 1), gather(i), visitor);
         }
     }
 
+    /** Reads the start of an array, or throws an exception that names what is there instead. */
+    static void beginArray(JsonReader reader, String what) throws ProtocolException {
+        if (reader.peek() != '[') {
+            throw JsonCasts.unexpected(reader.value(), what, "an array");
+        }
+        reader.beginArray();
+    }
+
     /* The row and the column have the bits that the levels above determine. */
-    private static void read(JsonValue json, int levels, int row, int column, Visitor visitor)
+    private static void read(JsonReader reader, int levels, int row, int column, Visitor visitor)
             throws ProtocolException {
-        if (json == JsonNull.NULL) {
+        if (reader.atNull()) {
+            reader.skip();
             return;
         }
-        JsonArray array = JsonCasts.array(json, "the cells of a matrix");
-        if (array.size() > FANOUT) {
-            throw new ProtocolException("an array of cells has " + array.size() + " elements, the limit is " + FANOUT);
-        }
-        for (int i = 0; i < array.size(); i++) {
-            JsonValue element = array.get(i);
-            if (element != JsonNull.NULL && levels == 1) {
-                visitor.visit(row << 4 | gather(i >>> 1), column << 4 | gather(i), element);
-            } else if (element != JsonNull.NULL) {
-                read(element, levels - 1, row << 4 | gather(i >>> 1), column << 4 | gather(i), visitor);
+        beginArray(reader, WHAT);
+        int count = 0;
+        for (; reader.nextElement(); count++) {
+            int nextRow = row << 4 | gather(count >>> 1);
+            int nextColumn = column << 4 | gather(count);
+            char first = reader.peek();
+            if (first == 'n' || count >= FANOUT) {
+                reader.skip();
+            } else if (levels > 1) {
+                read(reader, levels - 1, nextRow, nextColumn, visitor);
+            } else if (first >= '0' && first <= '9') {
+                // A row stores only the double, so the JVM can leave out an object that is created here.
+                visitor.visit(nextRow, nextColumn, new JsonNumber(reader.number()));
+            } else {
+                visitor.visit(nextRow, nextColumn, reader.value());
             }
+        }
+        if (count > FANOUT) {
+            throw new ProtocolException("an array of cells has " + count + " elements, the limit is " + FANOUT);
         }
     }
 

@@ -19,7 +19,7 @@ final class Line {
     Line(Lines lines, int index) {
         this.lines = lines;
         this.index = index;
-        cells = lines.axis.rows ? new RowCells() : null;
+        cells = lines.axis.rows ? lines.axis.cells.newRow() : null;
     }
 
     boolean forgotten() {

@@ -26,14 +26,16 @@ final class Lines extends Units {
 
     Line open(int index) {
         Line line = find(index);
-        if (line == null) {
-            line = new Line(this, index);
-            axis.cells.add(line);
-            if (written == null) {
-                written = new SparseArray();
-            }
-            written.set(index, line);
+        return line != null ? line : add(index);
+    }
+
+    private Line add(int index) {
+        Line line = new Line(this, index);
+        axis.cells.add(line);
+        if (written == null) {
+            written = new SparseArray();
         }
+        written.set(index, line);
         return line;
     }
 

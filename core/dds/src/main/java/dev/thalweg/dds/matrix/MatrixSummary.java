@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryBuilder;
@@ -140,33 +141,38 @@ final class MatrixSummary {
         AxisReader columns = new AxisReader(kernel.columns, summary);
         rows.read();
         columns.read();
-        JsonArray cells = JsonCasts.array(JsonValue.parse(summary.requireText(CELLS, WHAT), CELL_LIMITS), CELLS);
-        if (cells.size() == 0) {
+        JsonReader cells = new JsonReader(summary.requireText(CELLS, WHAT), CELL_LIMITS);
+        HandleGrid.beginArray(cells, CELLS);
+        if (!cells.nextElement()) {
             throw new ProtocolException(WHAT + " has no values in its blob " + CELLS);
         }
         // Fluid's summaries can have cells of handles that are no longer used.
-        HandleGrid.read(cells.get(0), (rowHandle, columnHandle, value) -> {
+        HandleGrid.read(cells, (rowHandle, columnHandle, value) -> {
             Line row = rows.line(rowHandle);
             Line column = columns.line(columnHandle);
             if (row != null && column != null) {
                 Cells.put(row, column, value);
             }
         });
-        if (cells.size() > 2 && cells.get(2) != JsonNull.NULL) {
-            kernel.switchedAt = JsonCasts.integer(cells.get(2), "the switch of the policy", -1, Integer.MAX_VALUE);
-        }
         List<Protection> protections = new ArrayList<>();
-        if (cells.size() > 3 && kernel.switchedAt != MatrixKernel.NEVER) {
-            HandleGrid.read(cells.get(3), (rowHandle, columnHandle, value) -> {
-                Line row = rows.line(rowHandle);
-                Line column = columns.line(columnHandle);
-                JsonObject write = JsonCasts.object(value, "the last write to a cell");
-                if (row != null && column != null) {
-                    protections.add(new Protection(row, column, write.string("clientId"),
-                            write.integer("seqNum", 0, Integer.MAX_VALUE)));
-                }
-            });
+        for (int i = 1; cells.nextElement(); i++) {
+            if (i == 2 && !cells.atNull()) {
+                kernel.switchedAt = JsonCasts.integer(cells.value(), "the switch of the policy", -1, Integer.MAX_VALUE);
+            } else if (i == 3 && kernel.switchedAt != MatrixKernel.NEVER) {
+                HandleGrid.read(cells, (rowHandle, columnHandle, value) -> {
+                    Line row = rows.line(rowHandle);
+                    Line column = columns.line(columnHandle);
+                    JsonObject write = JsonCasts.object(value, "the last write to a cell");
+                    if (row != null && column != null) {
+                        protections.add(new Protection(row, column, write.string("clientId"),
+                                write.integer("seqNum", 0, Integer.MAX_VALUE)));
+                    }
+                });
+            } else {
+                var unused = cells.value();
+            }
         }
+        cells.end();
         protections.sort((one, other) -> one.sequenceNumber - other.sequenceNumber);
         protections.forEach(last -> kernel.cells.protect(last.row, last.column, last.writer, last.sequenceNumber));
         return kernel;

@@ -2,6 +2,7 @@ package dev.thalweg.dds.matrix;
 
 import dev.thalweg.json.JsonNumber;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,14 +10,23 @@ import org.jspecify.annotations.Nullable;
  * a quarter of the memory of their objects.
  */
 final class RowCells {
-    private static final int PAGE_BITS = 8;
+    /* Pages are long because each has the overhead of a typed array in JavaScript. */
+    private static final int PAGE_BITS = 9;
     private static final int PAGE = 1 << PAGE_BITS;
     private static final int FIRST_LENGTH = 4;
+    private static final double[] NO_PAGE = {};
+    private static final double[][] NO_PAGES = {};
 
+    private final IntSupplier width;
     /* An object hides the number at its index. That saves work while a write to a number is pending. */
     private final SparseArray objects = new SparseArray();
-    /* Arrays of doubles, with NaN where there is no number. */
-    private final SparseArray pages = new SparseArray();
+    /* NaN stands where there is no number. */
+    private double[][] pages = NO_PAGES;
+
+    /** Creates an empty row. The width may grow, and is always greater than an index that is set. */
+    RowCells(IntSupplier width) {
+        this.width = width;
+    }
 
     @Nullable
     Object get(int index) {
@@ -24,22 +34,22 @@ final class RowCells {
         if (object != null) {
             return object;
         }
-        double[] page = (double[]) pages.get(index >>> PAGE_BITS);
-        return has(page, index & PAGE - 1) && page != null ? new JsonNumber(page[index & PAGE - 1]) : null;
+        double[] page = page(index);
+        return has(page, index & PAGE - 1) ? new JsonNumber(page[index & PAGE - 1]) : null;
     }
 
     /** Sets an element, or removes it for null. Returns whether there was one. */
     boolean set(int index, @Nullable Object element) {
-        double[] page = (double[]) pages.get(index >>> PAGE_BITS);
+        double[] page = page(index);
         int slot = index & PAGE - 1;
         boolean hadObject = objects.get(index) != null;
         boolean hadNumber = has(page, slot);
         Object object = element;
         // A page does not grow for a distant number, because empty cells must not take memory.
-        if (element instanceof JsonNumber number && slot < (page == null ? FIRST_LENGTH : 2 * page.length)) {
-            (page != null && slot < page.length ? page : grow(index, page))[slot] = number.value();
+        if (element instanceof JsonNumber number && (slot < 2 * page.length || slot < FIRST_LENGTH)) {
+            (slot < page.length ? page : grow(index, page))[slot] = number.value();
             object = null;
-        } else if (hadNumber && page != null && !(element instanceof Cell)) {
+        } else if (hadNumber && !(element instanceof Cell)) {
             clear(index, page);
         }
         if (hadObject || object != null) {
@@ -51,34 +61,53 @@ final class RowCells {
     /** Visits the elements, in no particular order. */
     void forEach(SparseArray.Visitor visitor) {
         objects.forEach(0, Integer.MAX_VALUE, visitor);
-        pages.forEach(0, Integer.MAX_VALUE, (number, element) -> {
-            double[] page = (double[]) element;
+        for (int number = 0; number < pages.length; number++) {
+            double[] page = pages[number];
             for (int slot = 0; slot < page.length; slot++) {
                 if (has(page, slot) && objects.get(number << PAGE_BITS | slot) == null) {
                     visitor.visit(number << PAGE_BITS | slot, new JsonNumber(page[slot]));
                 }
             }
-        });
+        }
     }
 
-    private static boolean has(double @Nullable [] page, int slot) {
-        return page != null && slot < page.length && !Double.isNaN(page[slot]);
+    private double[] page(int index) {
+        return index >>> PAGE_BITS < pages.length ? pages[index >>> PAGE_BITS] : NO_PAGE;
     }
 
-    private double[] grow(int index, double @Nullable [] page) {
-        double[] grown = page == null ? new double[FIRST_LENGTH] : Arrays.copyOf(page, 4 * page.length);
-        Arrays.fill(grown, page == null ? 0 : page.length, grown.length, Double.NaN);
-        pages.set(index >>> PAGE_BITS, grown);
+    private static boolean has(double[] page, int slot) {
+        return slot < page.length && !Double.isNaN(page[slot]);
+    }
+
+    private double[] grow(int index, double[] page) {
+        int number = index >>> PAGE_BITS;
+        if (number >= pages.length) {
+            double[][] more = new double[Math.max(number + 1, 2 * pages.length)][];
+            for (int i = 0; i < more.length; i++) {
+                more[i] = i < pages.length ? pages[i] : NO_PAGE;
+            }
+            pages = more;
+        }
+        int length = page.length;
+        // A row that has reached the end of a page is likely to fill the next one.
+        int wanted = number > 0 && has(pages[number - 1], PAGE - 1) ? PAGE : Math.max(FIRST_LENGTH, 4 * length);
+        // A page ends at the last column, but grows by a quarter at least, in case columns are added one by one.
+        int useful = Math.max(width.getAsInt() - (number << PAGE_BITS), length + length / 4);
+        double[] grown = Arrays.copyOf(page, Math.min(PAGE, Math.min(wanted, useful)));
+        Arrays.fill(grown, length, grown.length, Double.NaN);
+        pages[number] = grown;
         return grown;
     }
 
     private void clear(int index, double[] page) {
-        page[index & PAGE - 1] = Double.NaN;
-        for (double number : page) {
-            if (!Double.isNaN(number)) {
+        int slot = index & PAGE - 1;
+        page[slot] = Double.NaN;
+        // The search starts at the neighbors, because rows are mostly cleared from one end.
+        for (int distance = 1; distance < page.length; distance++) {
+            if (has(page, slot + distance) || distance <= slot && has(page, slot - distance)) {
                 return;
             }
         }
-        pages.set(index >>> PAGE_BITS, null);
+        pages[index >>> PAGE_BITS] = NO_PAGE;
     }
 }

@@ -51,6 +51,18 @@ class MatrixSummaryTest {
                 .isEqualTo(matrix.snapshot());
     }
 
+    @Test
+    void readsEveryKindOfValue() throws Exception {
+        SharedMatrix matrix = load("[1,2]", "[ [[[[ [0,1,{'a':2}, -2.5 ,null,null,null,null,null,7e1]]]]],[null],null,7]");
+        assertThat(matrix.snapshot().toJson()).contains("[[0,10000,-2.5],[1,10000,70]]");
+    }
+
+    @Test
+    void refusesAnArrayOfTooManyCells() {
+        assertThatThrownBy(() -> load("[1,2]", "[[[[[[" + "1,".repeat(299) + "1]]]]]]"))
+                .isInstanceOf(ProtocolException.class).hasMessageContaining("300 elements, the limit is 256");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             [2000000000,1]           | [[null]] | a handle
@@ -59,6 +71,15 @@ class MatrixSummaryTest {
             [1,2],[1,-2147483648]    | [[null]] | 3 of 2 segments
             [1,2]                    | []       | no values
             [1,2]                    | [[[5]]]  | the cells
+            [1,2]                    | {}       | cells must be an array, was object
+            [1,2]                    | [null]   | must be an array, was null
+            [1,2]                    | [[null]]] | the end of the text
+            [1,2]                    | [[[[[[1, | a digit
+            [1,2]                    | [[[nul]]] | a value
+            [1,2]                    | [[null],[1e999]] | out of range
+            [1,2]                    | [[null],[null],-2] | the switch of the policy
+            [1,2]                    | [[null],[null],4,7] | the cells
+            [1,2]                    | [[null],[null],4,[[[[[7]]]]]] | the last write
             """)
     void refusesDamage(String lastRows, String cells, String message) {
         assertThatThrownBy(() -> load(lastRows, cells)).isInstanceOf(ProtocolException.class)
