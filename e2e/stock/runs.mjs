@@ -19,6 +19,26 @@ const runtimeFactory = ({ subject, version = "2.0.0" }) => createDOProviderConta
   } } },
 });
 
+// Returns a driver whose connections ask for no noops, as the configuration of a service can.
+function withoutNoops(factory) {
+  const never = { noopTimeFrequency: Infinity, noopCountFrequency: Infinity };
+  const wrap = (method) => async (...values) => {
+    const service = await factory[method](...values);
+    const connect = service.connectToDeltaStream.bind(service);
+    service.connectToDeltaStream = async (client) => {
+      const connection = await connect(client);
+      Object.assign(connection.serviceConfiguration, never);
+      return connection;
+    };
+    return service;
+  };
+  return {
+    ILayerCompatDetails: factory.ILayerCompatDetails,
+    createContainer: wrap("createContainer"),
+    createDocumentService: wrap("createDocumentService"),
+  };
+}
+
 class Member {
   held = false;
   sent = 0;
@@ -55,13 +75,13 @@ export function runCommands(client) {
   const members = new Map();
 
   function loader(settings) {
-    const { subject, writes } = settings;
+    const { subject, writes, noops } = settings;
     const enabled = subjects[subject].options?.(settings);
     const fluidExport = runtimeFactory(settings);
     const details = { capabilities: { interactive: true } };
     return {
       urlResolver: client.urlResolver,
-      documentServiceFactory: client.documentServiceFactory,
+      documentServiceFactory: noops ? client.documentServiceFactory : withoutNoops(client.documentServiceFactory),
       codeLoader: { load: async () => ({ module: { fluidExport }, details: { package: "no-dynamic-package" } }) },
       options: { ...enabled, client: { details, permission: [], scopes: [], user: { id: "" }, mode: "write" } },
       configProvider: { getRawConfig: (name) => ({ "Fluid.Container.ForceWriteConnection": writes })[name] },

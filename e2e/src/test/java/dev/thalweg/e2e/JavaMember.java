@@ -6,6 +6,7 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryReport;
@@ -52,11 +53,13 @@ final class JavaMember<E> implements RunMember<E> {
         Platform real = machine.platform();
         Platform delaying = new Platform(real.timers(), real.ids(),
                 (address, listener) -> new Counting(real.sockets().open(address, new Delaying(listener))), real.http());
+        ContainerOptions options = MixedRuns.NOOPS ? ContainerOptions.DEFAULT
+                : ContainerOptions.DEFAULT.withNoop(Integer.MAX_VALUE, Integer.MAX_VALUE);
         services = new ContainerServices(
                 new SocketIoServiceFactory(delaying, ServiceEndpoint.at(url, ServiceEndpoint.DEVELOPMENT_TENANT),
                         new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, "Ada")),
-                real.timers(), real.ids(), ChannelTypes.of(subject.type()))
-                .withClient(writes ? ContainerServices.WRITER : ContainerServices.READER);
+                real.timers(), real.ids(), ChannelTypes.of(subject.type()), options,
+                writes ? ContainerServices.WRITER : ContainerServices.READER);
     }
 
     @Override

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * One document in which clients of Thalweg and of Fluid edit a {@link RunSubject} at random.
  *
  * <p>Edits are concurrent because clients hold back incoming messages or are offline. Each step waits until its
- * operations are sequenced, so the seed determines their order. Thalweg's client, Fluid's and the service each write a
- * summary in between, which a reader of each kind and sometimes a new editor load.
+ * messages are sequenced, and clients send no noops ({@link MixedRuns#NOOPS}), so the seed determines all sequence
+ * numbers. Thalweg's client, Fluid's and the service each write a summary in between, which a reader of each kind and
+ * sometimes a new editor load.
  *
  * <p>The reference is a client of Fluid that reads from the start and does nothing else. All clients must end like it.
  * If they do not and the edits are {@link RunSubject#repeatable}, Fluid's clients repeat the same steps alone, with
@@ -350,7 +351,13 @@ final class MixedRun<E> {
             edited = edit(editor);
         }
         report.append(head()).append(' ').append(writer).append(" writes a summary\n");
-        boolean written = !postponed.contains(steps) && writeSummary(writer);
+        boolean written = false;
+        if (!postponed.contains(steps)) {
+            int before = head();
+            written = writeSummary(writer);
+            // Otherwise the leave of the summarizing client would be sequenced somewhere among the next steps.
+            observer.awaitLog(1, message -> message.sequenceNumber() > before && message.type() == MessageType.LEAVE);
+        }
         if (written) {
             summaries++;
         } else {

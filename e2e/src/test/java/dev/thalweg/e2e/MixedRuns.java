@@ -32,6 +32,12 @@ import java.util.stream.IntStream;
  * {@code e2e/target/NAME}. The runs that were in progress when Fluid's process ended are played again one at a time.
  */
 final class MixedRuns {
+    /**
+     * Whether clients send noops, which {@code -Dthalweg.noops=true} turns on. Timers then decide when the minimum
+     * sequence number advances, so a seed can end differently each time.
+     */
+    static final boolean NOOPS = Boolean.getBoolean("thalweg.noops");
+
     private static final int AT_A_TIME = 6;
 
     private MixedRuns() {}

@@ -18,7 +18,8 @@ final class StockMember<E> implements RunMember<E> {
     StockMember(StockClient stock, String name, RunSubject<E> subject, boolean writes) {
         this.stock = stock;
         this.subject = subject;
-        settings = subject.settings().with("doc", JsonValue.of(name)).with("writes", JsonValue.of(writes));
+        settings = subject.settings().with("doc", JsonValue.of(name)).with("writes", JsonValue.of(writes))
+                .with("noops", JsonValue.of(MixedRuns.NOOPS));
     }
 
     @Override
