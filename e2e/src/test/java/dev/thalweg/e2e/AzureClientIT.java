@@ -57,6 +57,8 @@ class AzureClientIT {
             StockDocument hers = ada.create(OBJECTS, "2");
             hers.call("map", "set", "title", "before attaching");
             String id = hers.attach();
+            // The first client that connects is elected to write the summaries.
+            hers.connected();
             StockDocument his = ben.open(id, OBJECTS, "2");
             SharedDocument<Parts> java = cleo.openExisting(id, type).join();
             java.edit(parts -> {

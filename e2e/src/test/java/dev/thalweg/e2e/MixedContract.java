@@ -174,7 +174,7 @@ abstract class MixedContract {
             assertThat(late.state().toJson()).contains("a text", "a cell");
             his.call("string", "insertText", 0, "more ");
             his.saved();
-            int more = log.read(id).size();
+            int more = his.sequenceNumber();
             await().atMost(PATIENCE).pollInterval(LOOK)
                     .until(() -> get(bot.call(summarizing::sequenceNumber)) >= more);
             assertThatThrownBy(() -> get(bot.summarize(summarizing)))

@@ -66,7 +66,11 @@ abstract class MixedPartsContract extends MixedContract {
             for (int i = 0; i < 120; i++) {
                 two.his.call("map", "set", "k" + i % 10, i);
             }
-            awaitSummary(log, two.id, from);
+            // Fluid's summarizer must have nothing left, or its next summary could compete with Java's. It summarizes
+            // after a batch of this size, and never within one.
+            two.his.turn(IntStream.range(0, 120).mapToObj(i -> line("map", "set", "k" + i % 10, -i)).toList());
+            two.his.saved();
+            awaitSummary(log, two.id, lastOperation(log, two.id, from, two.his.sequenceNumber()));
             ThalwegClient bot = client("bot", ContainerServices.SUMMARIZER);
             Container summarizing = get(bot.getContainer(two.id, SCHEMA));
             settle(bot, summarizing, two.his);
@@ -280,6 +284,13 @@ abstract class MixedPartsContract extends MixedContract {
 
     private OpLog log() {
         return new OpLog("http://127.0.0.1:" + port());
+    }
+
+    /* Returns the number of the last operation after a message. Fluid's service stores messages after it sends them. */
+    private static int lastOperation(OpLog log, String id, int from, int head) {
+        return await().atMost(PATIENCE).pollInterval(LOOK)
+                .until(() -> log.since(id, from), messages -> from + messages.size() >= head).stream()
+                .filter(message -> message.type() == MessageType.OP).toList().getLast().sequenceNumber();
     }
 
     /* Waits for a summary of at least that many operations and returns its sequence number. */

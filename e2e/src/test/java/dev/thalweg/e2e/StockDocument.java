@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,11 @@ final class StockDocument {
      */
     JsonObject connection() {
         return (JsonObject) ask("connection");
+    }
+
+    /** Returns the number of the last message that it has processed. */
+    int sequenceNumber() {
+        return (int) ((JsonNumber) Objects.requireNonNull(connection().get("sequenceNumber"))).value();
     }
 
     void connected() {
