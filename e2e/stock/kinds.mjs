@@ -128,6 +128,7 @@ export const kinds = {
     kind: SharedTree,
     state: (tree) => tasks(tree).map(({ text, done }) => ({ text, done })),
     calls: {
+      initialize: (tree) => void tasks(tree),
       insert: (tree, place, text) => tasks(tree).insertAt(place, new Task({ text, done: false })),
       finish: (tree, place) => void (tasks(tree)[place].done = true),
       rename: (tree, place, text) => void (tasks(tree)[place].text = text),

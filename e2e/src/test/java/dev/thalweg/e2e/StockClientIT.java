@@ -87,6 +87,7 @@ class StockClientIT {
         hers.connected();
         his.connected();
         await().atMost(PATIENCE).pollInterval(LOOK).until(() -> hers.members() == 2 && his.members() == 2);
+        initializeTree(hers, his, compatibility);
         editEverything(hers, compatibility, "Ada");
         editEverything(his, compatibility, "Ben");
         settle(hers, his);
@@ -248,6 +249,7 @@ class StockClientIT {
         StockDocument his = ben.open(hers.attach(), objects, compatibility);
         hers.connected();
         his.connected();
+        initializeTree(hers, his, compatibility);
         hers.call("string", "insertText", 0, "both know this");
         hers.call("matrix", "insertRows", 0, 3);
         hers.call("matrix", "insertCols", 0, 3);
@@ -263,6 +265,9 @@ class StockClientIT {
         settle(hers, his);
         assertThat(his.state("counter")).isEqualTo(JsonValue.of(10));
         assertThat(his.state("string").toJson()).contains("Ada4", "Ben4");
+        if (compatibility.equals("2")) {
+            assertThat(his.state("tree").toJson()).contains("Ada4!", "Ben4!");
+        }
         close(hers, his);
     }
 
@@ -355,6 +360,16 @@ class StockClientIT {
             objects.put("tree", "tree");
         }
         return objects;
+    }
+
+    /* Each client initializes an empty tree when it first uses it. If both do, Fluid drops the edits of one. */
+    private static void initializeTree(StockDocument first, StockDocument other, String compatibility) {
+        if (compatibility.equals("2")) {
+            first.call("tree", "initialize");
+            first.saved();
+            int initialized = first.sequenceNumber();
+            await().atMost(PATIENCE).pollInterval(LOOK).until(() -> other.sequenceNumber() >= initialized);
+        }
     }
 
     /* Performs every kind of edit of each structure in a connected document. */
