@@ -75,6 +75,8 @@ const eve = await load("eve", id);
 await until("the third copy", () => eve.map.get("offline") === "bob");
 const entries = (each) => JSON.stringify([...each.entries()].sort());
 await until("equal copies", () => entries(eve.map) === entries(map) && entries(bob.map) === entries(map));
+// The third client may have loaded a summary whose acknowledgement is still on its way to the second.
+await until("a load from an accepted summary", () => summaries.includes(eve.loadedFrom));
 console.log(JSON.stringify({ summaries: summaries.length, keys: map.size, other: eve.other.get("unchanged"),
   loadedFromSummary: summaries.includes(eve.loadedFrom) }));
 process.exit(0);

@@ -27,6 +27,8 @@ const proxy = createServer((asked, answer) => {
 });
 proxy.on("upgrade", (asked, socket) => {
   result.blocked++;
+  // The client may have reset the connection.
+  socket.on("error", () => socket.destroy());
   socket.end("HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n");
 });
 await new Promise((listening) => proxy.listen(0, "127.0.0.1", listening));

@@ -81,6 +81,8 @@ async function play(version, kind) {
     await until((each) => position(each) >= last, ada, ben);
   }
 
+  // Edits before the connection would be resubmitted, and so be other operations.
+  await settle();
   const later = await ada.fluid.create(kind);
   const laterView = later.viewWith(configuration);
   const trees = () => [toJson(ada.view.root), toJson(laterView.root)];

@@ -54,6 +54,7 @@ abstract class DriverContract {
     private static final byte[] BYTES = {0, (byte) 0xFF, (byte) 0xFE, 1, 2, 3};
 
     private final JvmPlatform machine = new JvmPlatform();
+    private double connectTimeoutMillis = PATIENCE.toMillis();
 
     /** Returns the URL of the service. */
     abstract String url();
@@ -235,8 +236,11 @@ abstract class DriverContract {
 
     @Test
     void aMissingDocumentHasNoSummaryAndRejectsConnections() {
+        assertThat(this.<StoredSummary>ask(factory().open("no-such-document")::latestSummary)).isNull();
+        if (missingDocument() == 0) {
+            connectTimeoutMillis = 4_000;
+        }
         DocumentService missing = factory().open("no-such-document");
-        assertThat(this.<StoredSummary>ask(missing::latestSummary)).isNull();
         StreamRecorder heard = new StreamRecorder();
         run(() -> missing.connect(new ConnectionRequest(client(), ConnectionMode.WRITE, false), heard));
         await().atMost(PATIENCE).until(() -> heard.ends.size() == 1);
@@ -319,7 +323,7 @@ abstract class DriverContract {
     private SocketIoServiceFactory factory(TokenProvider tokens) {
         return new SocketIoServiceFactory(machine.platform(),
                 ServiceEndpoint.at(url() + "/", ServiceEndpoint.DEVELOPMENT_TENANT), tokens,
-                new DriverOptions(4_000, 6, 1 << 24));
+                new DriverOptions(connectTimeoutMillis, 6, 1 << 24));
     }
 
     private String create(SummaryNode.Tree tree) {

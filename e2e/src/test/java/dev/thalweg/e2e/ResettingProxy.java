@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -25,8 +26,10 @@ final class ResettingProxy implements AutoCloseable {
     /** Resets every connection and drops the data in transit. */
     void cut() throws IOException {
         for (Socket socket : Set.copyOf(open)) {
-            if (!socket.isClosed()) {
+            try {
                 socket.setSoLinger(true, 0);
+            } catch (SocketException e) {
+                /* Its pump has closed it, because the other end was reset. */
             }
             socket.close();
             open.remove(socket);
