@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -34,11 +36,13 @@ abstract class SqlJournalContract {
     abstract Connection connect() throws SQLException;
 
     private final class Bench implements JournalContract.Bench {
+        /* A case is not thread-safe, so its calls and their outcomes all run here. */
+        private final ExecutorService thread = Executors.newSingleThreadExecutor();
         private QueuedJournal journal = queued();
 
         private QueuedJournal queued() {
             try {
-                return new QueuedJournal(open(), Runnable::run);
+                return new QueuedJournal(open(), thread);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -51,8 +55,7 @@ abstract class SqlJournalContract {
 
         @Override
         public void reopen(Runnable then) {
-            // Not on the journal's own thread, for which closing waits.
-            CompletableFuture.runAsync(() -> {
+            thread.execute(() -> {
                 journal.close();
                 journal = queued();
                 then.run();
@@ -69,10 +72,11 @@ abstract class SqlJournalContract {
         Bench bench = new Bench();
         for (JournalContract.Case contract : JournalContract.cases(20)) {
             CompletableFuture<String> verdict = new CompletableFuture<>();
-            contract.run(bench, verdict::complete);
+            bench.thread.execute(() -> contract.run(bench, verdict::complete));
             assertThat(verdict.get(1, TimeUnit.MINUTES)).isEmpty();
         }
         bench.journal.close();
+        bench.thread.shutdown();
     }
 
     @Test

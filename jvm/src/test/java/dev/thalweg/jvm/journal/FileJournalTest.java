@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +120,8 @@ class FileJournalTest {
 
     /** A journal that is closed and reopened between calls. */
     private static final class Reopened implements JournalContract.Bench, AutoCloseable {
+        /* A case is not thread-safe, so its calls and their outcomes all run here. */
+        private final ExecutorService thread = Executors.newSingleThreadExecutor();
         private final Path folder;
         private QueuedJournal journal;
 
@@ -130,7 +134,7 @@ class FileJournalTest {
             try {
                 return new QueuedJournal(FileJournal.open(folder, (file, from, length, reason) -> {
                     throw new AssertionError(reason);
-                }, 300), Runnable::run);
+                }, 300), thread);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -143,8 +147,7 @@ class FileJournalTest {
 
         @Override
         public void reopen(Runnable then) {
-            // Not on the journal's own thread, for which closing waits.
-            CompletableFuture.runAsync(() -> {
+            thread.execute(() -> {
                 journal.close();
                 journal = open();
                 then.run();
@@ -154,6 +157,7 @@ class FileJournalTest {
         @Override
         public void close() {
             journal.close();
+            thread.shutdown();
         }
     }
 
@@ -164,7 +168,7 @@ class FileJournalTest {
             Path path = folder.resolve("case" + told.name().hashCode());
             try (Reopened bench = new Reopened(path)) {
                 CompletableFuture<String> verdict = new CompletableFuture<>();
-                told.run(bench, verdict::complete);
+                bench.thread.execute(() -> told.run(bench, verdict::complete));
                 assertThat(verdict.get(1, TimeUnit.MINUTES)).isEmpty();
             }
             anew += Files.exists(path.resolve("journal.1")) ? 0 : 1;
