@@ -48,10 +48,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -331,7 +333,8 @@ public final class ThalwegServer implements AutoCloseable {
 
     /**
      * Deletes a local-first document permanently, on whichever node has it. Devices that still have it cannot upload it
-     * again: their sessions close with the code 410. Its name can be used for a new document.
+     * again: their sessions close with the code 410. Its name can be used for a new document. In a service with accounts,
+     * its members are removed first, and the document is kept if that fails.
      *
      * @return completes with whether the document existed, or with a {@link ServerException}; call it again then
      * @throws IllegalArgumentException if no document can have that name
@@ -339,14 +342,21 @@ public final class ThalwegServer implements AutoCloseable {
     public CompletableFuture<Boolean> deleteLocalFirst(DocumentKey document) {
         var unused = SyncService.stream(document);
         CompletableFuture<Boolean> deleted = new CompletableFuture<>();
-        localFirst.request(document, "delete", JsonObject.EMPTY, workers, new Outcome<>() {
+        Consumer<Exception> fail = cause -> deleted.completeExceptionally(
+                new ServerException("cannot delete " + document + ": " + cause.getMessage(), cause));
+        Outcome<JsonObject> outcome = new Outcome<>() {
             @Override
             public void succeeded(JsonObject response) {
                 boolean existed = JsonValue.of(true).equals(response.get("deleted"));
-                if (existed) {
-                    authority.deleted(document);
+                try {
+                    if (existed) {
+                        // Members may have been added meanwhile.
+                        authority.deleted(document);
+                    }
+                    deleted.complete(existed);
+                } catch (IOException e) {
+                    fail.accept(e);
                 }
-                deleted.complete(existed);
             }
 
             @Override
@@ -354,7 +364,19 @@ public final class ThalwegServer implements AutoCloseable {
                 deleted.completeExceptionally(
                         new ServerException("cannot delete " + document + ": " + failure.message(), null));
             }
-        });
+        };
+        try {
+            workers.execute(() -> {
+                try {
+                    authority.deletingLocalFirst(document);
+                    localFirst.request(document, "delete", JsonObject.EMPTY, workers, outcome);
+                } catch (IOException | RuntimeException e) {
+                    fail.accept(e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            fail.accept(e);
+        }
         return deleted;
     }
 

@@ -50,13 +50,24 @@ record AccountAuthority(AccessCache cache, RevocationStore store, DocumentRights
         }
     }
 
+    /* Afterwards, the members could not be told from those of a new local-first document with the same name. */
     @Override
-    public void deleted(DocumentKey document) {
+    public void deletingLocalFirst(DocumentKey document) throws IOException {
+        try {
+            if (rights.hasLocalFirst(document)) {
+                rights.deleted(document);
+            }
+        } catch (SQLException e) {
+            throw new IOException("its members cannot be removed: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void deleted(DocumentKey document) throws IOException {
         try {
             rights.deleted(document);
         } catch (SQLException e) {
-            LOG.log(System.Logger.Level.ERROR,
-                    "The members of " + document + " remain until a token is requested for it", e);
+            throw new IOException("its members cannot be removed: " + e.getMessage(), e);
         }
     }
 }

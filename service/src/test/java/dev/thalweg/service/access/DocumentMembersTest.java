@@ -227,6 +227,34 @@ class DocumentMembersTest {
     }
 
     @Test
+    void aLocalFirstDocumentIsKeptUntilItsMembersCanBeRemoved() throws Exception {
+        tenant.write(Node.KEY, "notes");
+        User guest = tenant.guest("notes", "member");
+        String path = "/api/console/local-first/" + tenant.id + "/notes";
+
+        node.tables.run(work -> work.update("ALTER TABLE account_document_member RENAME TO unavailable"));
+        try {
+            node.send("DELETE", path, Node.KEY, "").is(503);
+        } finally {
+            node.tables.run(work -> work.update("ALTER TABLE unavailable RENAME TO account_document_member"));
+        }
+
+        node.send("DELETE", path, Node.KEY, "").is(200);
+        assertThat(node.tables.<List<String>>run(work -> work.list(row -> row.getString(1),
+                "SELECT document_id FROM account_document_member WHERE user_id = ?", guest.id()))).isEmpty();
+    }
+
+    @Test
+    void deletingAMissingLocalFirstDocumentRemovesNoMembers() throws Exception {
+        tenant.create(Node.KEY, "plan");
+        User guest = tenant.guest("plan", "member");
+
+        node.send("DELETE", "/api/console/local-first/" + tenant.id + "/plan", Node.KEY, "").is(404);
+
+        tenant.requestToken(guest.session(), "plan").is(200);
+    }
+
+    @Test
     void listsWhatAUserMayOpenInPages() throws Exception {
         new Tenant(node).create(Node.KEY, "foreign");
         for (String id : List.of("Z", "b", "d")) {

@@ -25,8 +25,19 @@ public interface Authority {
     /** Called after a user has created a service document. Blocks. */
     default void created(DocumentKey document, String user) {}
 
-    /** Called after a document was deleted. Blocks. */
-    default void deleted(DocumentKey document) {}
+    /**
+     * Called before a local-first document is deleted, also if it does not exist. Blocks.
+     *
+     * @throws IOException if the document must not be deleted yet
+     */
+    default void deletingLocalFirst(DocumentKey document) throws IOException {}
+
+    /**
+     * Called after a document was deleted. Blocks.
+     *
+     * @throws IOException if its members may remain
+     */
+    default void deleted(DocumentKey document) throws IOException {}
 
     /**
      * Returns the tokens of a user in a tenant.
