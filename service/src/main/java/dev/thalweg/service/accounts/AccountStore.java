@@ -112,7 +112,14 @@ interface AccountStore {
 
     void setName(String userId, String name) throws SQLException;
 
-    void setPassword(String userId, String password) throws SQLException;
+    /**
+     * Replaces a password, and ends the user's sessions in the same transaction.
+     *
+     * @param checked the login whose password the change was permitted for
+     * @param keptSession the id of a session that continues, or empty
+     * @return false, without any change, if the user has another password by now or was removed
+     */
+    boolean replacePassword(Login checked, String password, String keptSession) throws SQLException;
 
     /** Makes a user an administrator, or an administrator a usual user. Returns false if there is no such user. */
     boolean setAdministrator(String userId, boolean administrator) throws SQLException;
@@ -151,9 +158,6 @@ interface AccountStore {
     List<Session> sessions(String userId, long now) throws SQLException;
 
     boolean removeSession(String userId, String id) throws SQLException;
-
-    /** Removes all sessions of a user except one. */
-    void removeOtherSessions(String userId, String id) throws SQLException;
 
     // ---- tenants
 

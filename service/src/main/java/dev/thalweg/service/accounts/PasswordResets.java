@@ -90,16 +90,14 @@ final class PasswordResets {
         return passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
             OneTimeSecrets.Entry issued = secrets.take(Purpose.PASSWORD_RESET, code);
             Login login = issued == null ? null : login(issued.contents().optionalString("email"));
-            if (issued == null || login == null || !isCurrent(issued.contents(), login)) {
+            // All sessions end, because someone else may have known the old password.
+            if (issued == null || login == null || !isCurrent(issued.contents(), login)
+                    || !store.replacePassword(login, hash, "")) {
                 throw new AccountException(401, "The link has expired or was used already; ask an administrator for"
                         + " another one");
             }
             attempt.succeeded();
-            String userId = login.user().id();
-            store.setPassword(userId, hash);
-            // Someone else may have known the old password.
-            store.removeOtherSessions(userId, "");
-            Logs.audit(userId, "reset password", Map.of("address", callers.address(request)));
+            Logs.audit(login.user().id(), "reset password", Map.of("address", callers.address(request)));
             return Response.json(200, JsonObject.of("email", JsonValue.of(issued.contents().string("email"))));
         }));
     }

@@ -5,6 +5,7 @@ import dev.thalweg.service.accounts.Database.Transaction;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,8 +125,17 @@ final class SqlAccountStore implements AccountStore {
     }
 
     @Override
-    public void setPassword(String userId, String password) throws SQLException {
-        database.run(work -> work.update("UPDATE account_user SET password = ? WHERE id = ?", password, userId));
+    public boolean replacePassword(Login checked, String password, String keptSession) throws SQLException {
+        String userId = checked.user().id();
+        return revocations.write(work -> {
+            boolean replaced = work.update("UPDATE account_user SET password = ? WHERE id = ?"
+                    + " AND COALESCE(password, '') = ?", password, userId,
+                    Objects.requireNonNullElse(checked.password(), "")) > 0;
+            if (replaced) {
+                endSessions(work, userId, "<>", keptSession);
+            }
+            return replaced;
+        });
     }
 
     @Override
@@ -221,11 +231,6 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public boolean removeSession(String userId, String id) throws SQLException {
         return revocations.write(work -> endSessions(work, userId, "=", id));
-    }
-
-    @Override
-    public void removeOtherSessions(String userId, String id) throws SQLException {
-        revocations.write(work -> endSessions(work, userId, "<>", id));
     }
 
     /* Ends the sessions of a user whose ids compare in a way to an id, and returns whether there were any. */

@@ -278,7 +278,7 @@ final class UserRoutes {
                 store.removeSession(login.user().id(), started.session().id());
                 throw wrongPassword();
             }
-            return respond(request, login.user(), started, 200);
+            return CompletableFuture.completedFuture(respond(request, login.user(), started, 200));
         });
     }
 
@@ -288,7 +288,7 @@ final class UserRoutes {
 
     @FunctionalInterface
     private interface Verified {
-        Response respond(Login login) throws AccountException, ProtocolException, SQLException;
+        CompletionStage<Response> respond(Login login) throws AccountException, ProtocolException, SQLException;
     }
 
     private CompletionStage<Response> verify(Request request, String email, String password, Verified next)
@@ -296,7 +296,7 @@ final class UserRoutes {
         LoginThrottle.Attempt attempt = throttle.start(email, callers.address(request));
         Login login = store.login(email);
         return passwords.matches(password, login == null ? null : login.password())
-                .thenApply(matches -> Responses.attempt(() -> {
+                .thenCompose(matches -> Responses.attemptLater(() -> {
                     if (login == null || !matches) {
                         throw wrongPassword();
                     }
@@ -312,15 +312,14 @@ final class UserRoutes {
             throw new AccountException(409, "This account has no password");
         }
         String password = Passwords.checked(request.json().string("password"));
-        return verify(request, email, request.json().string("current"), login -> Responses.done())
-                .thenCompose(verified -> verified.status() != 200 ? CompletableFuture.completedFuture(verified)
-                        : Responses
-                                .attemptLater(() -> passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
-                                    store.setPassword(caller.user().id(), hash);
-                                    // Sessions that were opened with the old password end.
-                                    store.removeOtherSessions(caller.user().id(), caller.session().id());
-                                    return verified;
-                                }))));
+        return verify(request, email, request.json().string("current"),
+                login -> passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
+                    // The password may have been reset while the hashes were computed.
+                    if (!store.replacePassword(login, hash, caller.session().id())) {
+                        throw wrongPassword();
+                    }
+                    return Responses.done();
+                })));
     }
 
     private void requireAllowedCookie(Request request) throws AccountException, ProtocolException {

@@ -87,11 +87,25 @@ abstract class AccountStoreContract {
         assertThat(store.login("bob@example.org")).isNull();
         assertThat(store.user(new Identity("github", "7"))).isEqualTo(BOB);
         assertThat(store.user(new Identity("gitlab", "7"))).isNull();
-        store.setPassword("u1", "other");
+        assertThat(store.replacePassword(new Login(ADA, "hash"), "other", "")).isTrue();
         assertThat(store.login("ada@example.org")).isEqualTo(new Login(ADA, "other"));
         assertThat(store.removeUser("u2")).isTrue();
         assertThat(store.user(new Identity("github", "7"))).isNull();
         assertThat(store.removeUser("u2")).isFalse();
+    }
+
+    @Test
+    void replacesOnlyThePasswordThatWasChecked() throws SQLException {
+        addUsers();
+        Login checked = new Login(ADA, "hash");
+        assertThat(store.replacePassword(checked, "reset", "")).isTrue();
+        Session later = new Session("s2", "u1", "Firefox", 10, 100);
+        store.addSession(later, "h2");
+
+        assertThat(store.replacePassword(checked, "changed", "s1")).isFalse();
+
+        assertThat(store.login("ada@example.org")).isEqualTo(new Login(ADA, "reset"));
+        assertThat(store.sessions("u1", 50)).containsExactly(later);
     }
 
     @Test
@@ -138,7 +152,7 @@ abstract class AccountStoreContract {
         assertThat(store.session("h3", 50)).isNull();
         assertThat(store.sessions("u1", 50)).containsExactly(second, first);
         assertThat(store.removeSession("u2", "s1")).isFalse();
-        store.removeOtherSessions("u1", "s2");
+        assertThat(store.replacePassword(new Login(ADA, "hash"), "other", "s2")).isTrue();
         assertThat(store.sessions("u1", 50)).containsExactly(second);
         assertThat(store.removeSession("u1", "s2")).isTrue();
         assertThat(store.session("h2", 50)).isNull();

@@ -6,17 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.service.accounts.TestService.Reply;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteDataSource;
 
 /** Resets passwords with one-time codes, and changes names. */
 class PasswordResetsTest {
@@ -127,6 +131,35 @@ class PasswordResetsTest {
                 assertThat(sessions.next()).isFalse();
             }
         }
+    }
+
+    @Test
+    void aChangeDoesNotOverwriteAResetThatHappensWhileItIsChecked() throws Exception {
+        String session = service.login("Ada");
+        DataSource plain = SqliteAccountStoreTest.sqlite(folder);
+        String code = issue(ADMINISTRATOR).text("code");
+        SQLiteDataSource late = new SQLiteDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = plain.getConnection();
+                return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(),
+                        new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                            if (method.getName().equals("prepareStatement")
+                                    && arguments[0].toString().startsWith("UPDATE account_user SET password")) {
+                                use(code, NEW).is(200);
+                            }
+                            return method.invoke(connection, arguments);
+                        });
+            }
+        };
+
+        try (TestService other = new TestService(late, AccountOptions.DEFAULT, 0)) {
+            other.call("POST", "/password", session, "{'current':'" + PASSWORD + "','password':'a third password'}")
+                    .is(401);
+        }
+
+        login("a third password").is(401);
+        login(NEW).is(200);
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
 
 /** A service with accounts on a free port, whose clock a test can advance. */
 final class TestService implements AutoCloseable {
@@ -57,8 +58,12 @@ final class TestService implements AutoCloseable {
     }
 
     TestService(Path folder, AccountOptions options, int port) throws Exception {
-        accounts = Accounts.open(SqliteAccountStoreTest.sqlite(folder), options.withAdministratorKey(ADMINISTRATOR),
-                HASH_KIB, () -> System.currentTimeMillis() + ahead.get());
+        this(SqliteAccountStoreTest.sqlite(folder), options, port);
+    }
+
+    TestService(DataSource database, AccountOptions options, int port) throws Exception {
+        accounts = Accounts.open(database, options.withAdministratorKey(ADMINISTRATOR), HASH_KIB,
+                () -> System.currentTimeMillis() + ahead.get());
         ServerOptions plain = ServerOptions.DEFAULT.withAddress("127.0.0.1", port)
                 .withTenants(Tenants.of(Map.of("fixed/eu", "a-fixed-key")));
         server = ThalwegServer.start(accounts.addTo(ServerSettings.of(plain)), new MemoryStore(),
