@@ -191,6 +191,8 @@ public final class Webhooks implements AutoCloseable {
         thread.shutdown();
         try {
             last.get(STOP_SECONDS, TimeUnit.SECONDS);
+            // The result of a delivery may have been queued after it, and the caller closes the database next.
+            var unused = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new SQLException("the events of webhooks are stored after the next start", e);
         } catch (InterruptedException e) {
