@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
+import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.server.storage.MemoryStore;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -19,16 +20,20 @@ class AnonymousLimitsTest {
     private static final int MOST = 20;
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded;restless";
     private static final String TOKEN = TestTokens.of("doc", Scopes.ALL);
+    private static final ResourceLimits SMALL_MEMORY = ResourceLimits.DEFAULT.with(Limit.REQUEST_MEMORY, 1_000_000);
 
     private static TestServer server;
 
     @BeforeAll
     static void start() throws Exception {
-        ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.BODY_IDLE_TIME, 3000)
-                .with(Limit.REQUEST_MEMORY, 1_000_000)
-                .with(Limit.MEMORY_WAIT_TIME, 100);
+        ResourceLimits limits = SMALL_MEMORY.with(Limit.BODY_IDLE_TIME, 3000);
         server = TestServer.start(new MemoryStore(), ServerSettings.of(ServerOptions.DEFAULT.withEndpoint("/echo",
                 request -> request)).withLimits(limits));
+    }
+
+    /* For requests that cannot wait: the memory of earlier ones is released only after their responses. */
+    private static TestServer unused(ResourceLimits limits) throws Exception {
+        return TestServer.start(new MemoryStore(), ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits));
     }
 
     @AfterAll
@@ -67,8 +72,10 @@ class AnonymousLimitsTest {
     void idleConnectionsAreClosedToMakeRoom() throws Exception {
         ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.MAX_ANONYMOUS_CONNECTIONS, MOST)
                 .with(Limit.HEADER_TIME, 1500);
-        try (TestServer small = TestServer.start(new MemoryStore(),
-                ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits))) {
+        // With several threads, the service could take the last connection for an older one.
+        try (EventLoops thread = new EventLoops(1);
+                TestServer small = TestServer.start(new MemoryStore(),
+                        ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits).withEventLoops(thread))) {
             List<RawHttp> silent = new ArrayList<>();
             for (int i = 0; i < 3 * MOST; i++) {
                 silent.add(new RawHttp(small));
@@ -95,13 +102,17 @@ class AnonymousLimitsTest {
 
     @Test
     void requestsWithoutMemoryAreRejectedWithARetryTime() throws Exception {
-        try (RawHttp first = new RawHttp(server); RawHttp second = new RawHttp(server)) {
+        try (TestServer impatient = unused(SMALL_MEMORY.with(Limit.MEMORY_WAIT_TIME, 100));
+                RawHttp first = new RawHttp(impatient);
+                RawHttp second = new RawHttp(impatient)) {
             first.post("/api/push", TOKEN, 190_000, "Expect: 100-continue");
             assertThat(first.response()).startsWith("HTTP/1.1 100");
             assertThat(second.post("/api/push", TOKEN, 190_000).response()).startsWith("HTTP/1.1 503")
                     .containsIgnoringCase("retry-after: 5").contains("\"retryAfter\":5");
         }
-        try (RawHttp large = new RawHttp(server); RawHttp chunked = new RawHttp(server)) {
+        try (TestServer small = unused(SMALL_MEMORY);
+                RawHttp large = new RawHttp(small);
+                RawHttp chunked = new RawHttp(small)) {
             assertThat(large.post("/api/push", TOKEN, 200_001).response()).startsWith("HTTP/1.1 413")
                     .contains("limit of 200000 bytes");
             chunked.write(

@@ -1,6 +1,7 @@
 package dev.thalweg.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.server.storage.MemoryStore;
 import java.util.List;
@@ -23,6 +24,8 @@ class FatalErrorTest {
             for (int i = 0; i < 2; i++) {
                 assertThat(server.post("/memory", "", "{}").statusCode()).isEqualTo(500);
             }
+            // The response is sent first.
+            await().until(() -> !reported.isEmpty());
             assertThat(reported).singleElement().isInstanceOf(OutOfMemoryError.class);
         }
     }

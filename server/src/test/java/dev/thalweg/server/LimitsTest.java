@@ -12,6 +12,7 @@ import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.session.SessionLimits;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.wire.SocketIoTiming;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -77,9 +78,11 @@ class LimitsTest {
         try (TestServer server = start(ServerLimits.DEFAULT.withRate(10, 30))) {
             String id = server.create();
             try (RawClient reader = RawClient.connected(server, id, "read", List.of(Scopes.READ), true, null)) {
-                for (int i = 0; i < 60; i++) {
-                    reader.signal(JsonObject.of("content", JsonValue.of("x")));
-                }
+                // Only the last frame exceeds the limit: none can be sent after the connection is closed.
+                JsonValue[] burst = new JsonValue[30];
+                Arrays.fill(burst, JsonObject.of("content", JsonValue.of("x")));
+                reader.signal(burst);
+                reader.signal(burst);
                 assertThat(reader.closed())
                         .isEqualTo("1013 Too many messages: the limit is 10 per second and 30 without a pause");
                 assertThat(reader.unread()).noneMatch(frame -> frame.contains("nack"));
@@ -96,7 +99,8 @@ class LimitsTest {
         try (TestServer server = start(ServerLimits.DEFAULT.with(new SocketIoTiming(25_000, 20_000, 50_000)))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id); RawClient b = RawClient.write(server, id)) {
-                a.submit(1, "x".repeat(60_000));
+                // The service rejects the frame when it has read its length.
+                a.sendUnlessClosed("42[\"submitOp\",\"" + "x".repeat(60_000) + "\"]");
                 assertThat(a.closed()).startsWith("1009");
                 b.op(op -> isType(op, "leave"));
                 b.submit(2, "fine");
@@ -212,19 +216,26 @@ class LimitsTest {
     }
 
     @Test
-    void unresponsiveAndUnusedSocketsAreClosed() throws Exception {
-        ServerLimits limits = new ServerLimits(SessionLimits.DEFAULT, new SocketIoTiming(60, 60, 100_000), 100, 100,
+    void unusedSocketsAreClosed() throws Exception {
+        ServerLimits limits = new ServerLimits(SessionLimits.DEFAULT, new SocketIoTiming(60, 60_000, 100_000), 100, 100,
                 1 << 20, 1 << 20, 150, 10);
-        try (TestServer server = start(limits)) {
-            RawClient idle = RawClient.open(server);
+        try (TestServer server = start(limits); RawClient idle = new RawClient(server)) {
+            idle.sendUnlessClosed("40");
             assertThat(idle.closed()).contains("No document was requested within 150 ms");
+        }
+    }
+
+    @Test
+    void unresponsiveSocketsAreClosed() throws Exception {
+        // The other client must answer each ping within that time, also on a busy machine.
+        try (TestServer server = start(ServerLimits.DEFAULT.with(new SocketIoTiming(60, 3000, 100_000)))) {
             String id = server.create();
-            RawClient dead = RawClient.write(server, id);
-            dead.stopReading();
             try (RawClient other = RawClient.write(server, id)) {
+                RawClient dead = RawClient.write(server, id);
+                dead.stopReading();
                 other.frame(frame -> frame.contains("leave") && frame.contains(dead.clientId()));
+                dead.cut();
             }
-            dead.cut();
         }
     }
 

@@ -28,12 +28,14 @@ public final class RawClient implements AutoCloseable, WebSocket.Listener {
     private final List<JsonObject> operations = new ArrayList<>();
     private final StringBuilder partial = new StringBuilder();
     private final CompletableFuture<String> closed = new CompletableFuture<>();
+    private CompletableFuture<?> lastSent = CompletableFuture.completedFuture(null);
     private volatile boolean reading = true;
     private String clientId = "";
     private String documentId = "";
     private int csn;
 
-    private RawClient(TestServer server) throws Exception {
+    /** Only opens a WebSocket. */
+    RawClient(TestServer server) throws Exception {
         socket = TestServer.HTTP.newWebSocketBuilder().buildAsync(server.socketUri(), this).get(PATIENCE_SECONDS,
                 TimeUnit.SECONDS);
     }
@@ -103,7 +105,19 @@ public final class RawClient implements AutoCloseable, WebSocket.Listener {
     }
 
     public void send(String frame) {
-        socket.sendText(frame, true).join();
+        inTurn(socket, frame).join();
+    }
+
+    /** Sends a frame while the service may be closing the connection. */
+    public void sendUnlessClosed(String frame) {
+        inTurn(socket, frame).exceptionally(failure -> socket).join();
+    }
+
+    /* A WebSocket rejects a text while another one is being sent, and pings are answered on another thread. */
+    private synchronized CompletableFuture<WebSocket> inTurn(WebSocket to, String frame) {
+        CompletableFuture<WebSocket> sent = lastSent.thenCompose(before -> to.sendText(frame, true));
+        lastSent = sent.exceptionally(failure -> to);
+        return sent;
     }
 
     public void sendBytes(byte[] bytes) {
@@ -250,7 +264,7 @@ public final class RawClient implements AutoCloseable, WebSocket.Listener {
     public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
         partial.append(data);
         if (last) {
-            take(partial.toString());
+            take(from, partial.toString());
             partial.setLength(0);
         }
         if (reading) {
@@ -259,9 +273,9 @@ public final class RawClient implements AutoCloseable, WebSocket.Listener {
         return null;
     }
 
-    private synchronized void take(String frame) {
+    private synchronized void take(WebSocket from, String frame) {
         if (frame.equals("2")) {
-            socket.sendText("3", true);
+            var unused = inTurn(from, "3");
         } else if (frame.startsWith("42[\"op\"")) {
             try {
                 JsonArray event = (JsonArray) JsonValue.parse(frame.substring(2));

@@ -240,6 +240,13 @@ class SyncTest {
             }
         }
 
+        void sayUnlessClosed(String text) throws Exception {
+            WebSocket socket = open;
+            if (socket != null) {
+                socket.sendText(text, true).exceptionally(failure -> socket).get(60, TimeUnit.SECONDS);
+            }
+        }
+
         void close() throws Exception {
             WebSocket socket = open;
             if (socket != null) {
@@ -291,8 +298,9 @@ class SyncTest {
             Socket bob = joined("bob");
             assertThat(socket("?peer_id=carol", join(TestTokens.of("doc", Scopes.ALL))).next())
                     .isEqualTo("1013 Too many connections: the limit is 1");
-            for (int i = 0; i < 3; i++) {
-                bob.say(HubMessages.update("n", Map.of()).toJson());
+            // More than three, because another one is permitted for each second that has passed since the join.
+            for (int i = 0; i < 10; i++) {
+                bob.sayUnlessClosed(HubMessages.update("n", Map.of()).toJson());
             }
             assertThat(bob.next()).isEqualTo("1008 Too many messages: the limit is 1 per second");
             server = before;
