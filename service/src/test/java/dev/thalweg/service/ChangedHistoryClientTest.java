@@ -16,6 +16,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,8 @@ class ChangedHistoryClientTest {
 
     @BeforeEach
     void open() throws Exception {
-        start("live", 0);
+        // The system could give a port of its own choice to another process during a restart.
+        start("live", ChildProcess.freePort());
         client = ThalwegClient.at(server.address(), new InsecureTokenProvider("12345", "Ada"));
         roster = client.open("roster").get(SECONDS, TimeUnit.SECONDS);
         roster.onUnsentEdit(unsent::add);

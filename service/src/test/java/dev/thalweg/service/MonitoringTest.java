@@ -62,10 +62,12 @@ class MonitoringTest {
             document.edit(counter -> counter.increment(1));
             document.synced().get(60, TimeUnit.SECONDS);
             var unused = wrong.open("poll", TYPE);
-            await().until(() -> get(port, "/metrics").contains("thalweg_tokens_refused_total"));
+            // Operations are counted after they were sent.
+            await().untilAsserted(() -> assertThat(get(port, "/metrics")).contains("thalweg_tokens_refused_total")
+                    .containsPattern("\nthalweg_operations_total [1-9]"));
             String metrics = get(port, "/metrics");
             assertThat(metrics).contains("\nthalweg_documents 1.0\n", "{reason=\"signature\"}")
-                    .containsPattern("\nthalweg_operations_total [1-9]").containsPattern("\nthalweg_clients [1-9]");
+                    .containsPattern("\nthalweg_clients [1-9]");
             assertThat(metrics.lines().filter(line -> line.startsWith("# TYPE thalweg_"))).isNotEmpty().allSatisfy(
                     type -> assertThat(metrics).containsPattern("# HELP " + type.split(" ", -1)[2] + " [A-Z0-9]"));
             Set<String> existing = names(metrics);

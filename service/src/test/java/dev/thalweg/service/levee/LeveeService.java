@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
@@ -59,6 +60,8 @@ final class LeveeService implements AutoCloseable {
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)
                 .withTenants(Tenants.of(tenants.stream().collect(Collectors.toMap(UnaryOperator.identity(),
                         tenant -> tenant.equals(TENANT) ? KEY : "another-tenant-key")))));
+        // The cases list all messages, so the service must not add a noop when a client is late.
+        settings = settings.withLimits(settings.limits().with(Limit.NOOP_TIME, 3_600_000));
         complete = LeveeAccounts.addTo(Levee.addTo(accounts.addTo(settings)), accounts, store, null);
         server = start();
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.service.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
@@ -15,6 +16,7 @@ import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.operations.Metrics;
 import io.vertx.core.http.HttpClientOptions;
 import java.net.InetAddress;
@@ -27,6 +29,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 
 /** A service with webhooks and the tenant {@code acme}. Every host name has the address of the loopback interface. */
@@ -38,8 +41,10 @@ final class WebhookService implements AutoCloseable {
     private static final String TENANT_KEY = "0123456789abcdef";
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    final AtomicLong ahead = new AtomicLong();
     final Webhooks webhooks;
+    private final AtomicLong ahead = new AtomicLong();
+    private volatile LongSupplier time = System::currentTimeMillis;
+    private final Database database;
     private final Metrics metrics = new Metrics();
     private final Accounts accounts;
     private final ThalwegServer server;
@@ -53,7 +58,8 @@ final class WebhookService implements AutoCloseable {
             HttpClientOptions client) throws Exception {
         accounts = Accounts.open(tables, AccountOptions.DEFAULT.withAdministratorKey(KEY));
         webhooks = Webhooks.open(tables, documents, options, metrics, policy, client, Duration.ofMillis(20),
-                () -> System.currentTimeMillis() + ahead.get());
+                () -> time.getAsLong() + ahead.get());
+        database = Database.open(tables);
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)
                 .withTenants(Tenants.of(Map.of())));
         server = ThalwegServer.start(webhooks.addTo(accounts.addTo(settings, Map.of(Webhooks.PATH, webhooks.endpoint()))
@@ -81,6 +87,25 @@ final class WebhookService implements AutoCloseable {
         JsonObject created = call("POST", "/acme/webhooks", "{'url':'" + url + "'}");
         assertThat(created.has("secret")).as(created.toJson()).isTrue();
         return created;
+    }
+
+    /** Lets time pass only with {@link #advance}, so that no failed delivery is repeated before. */
+    void stopClock() {
+        long now = System.currentTimeMillis();
+        time = () -> now;
+    }
+
+    /** Waits until the result of an attempt has been stored for each delivery. */
+    void awaitResults() {
+        await().until(() -> database.run(work -> work.list(row -> row.getString(1),
+                "SELECT event_id FROM account_webhook_delivery WHERE next_attempt IS NOT NULL AND error IS NULL"))
+                .isEmpty());
+    }
+
+    /** Moves the clock. It waits for results first, because a delivery without one is repeated after a minute. */
+    void advance(Duration duration) {
+        awaitResults();
+        ahead.addAndGet(duration.toMillis());
     }
 
     ThalwegClient client() {

@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresStore;
@@ -65,8 +66,9 @@ class WebhooksTest {
 
     @Test
     void reportsWhatHappensToADocument() throws Exception {
+        SqliteStore store = SqliteStore.open(folder);
         try (Receiver receiver = new Receiver();
-                WebhookService service = service(WebhookService.OPTIONS);
+                WebhookService service = new WebhookService(tables(), store, WebhookService.OPTIONS);
                 ThalwegClient client = service.client()) {
             JsonObject webhook = service.register(receiver.url("hooks.example.org"));
             SharedDocument<SharedCounter> document = open(client, "plan");
@@ -81,12 +83,18 @@ class WebhooksTest {
             // Enough for a summary.
             increment(document, 1200);
             await().atMost(60, TimeUnit.SECONDS).until(() -> !receiver.calls(EventType.SUMMARIZED).isEmpty());
+            // Clients receive an operation before the service notes its time, from which the idle time counts.
+            DocumentKey plan = new DocumentKey("acme", "plan");
+            JsonValue last = JsonValue
+                    .of(LastEdit.find(store, plan, 0, store.header(plan).headSequenceNumber()).sequenceNumber());
+            await().until(() -> receiver.calls(EventType.EDITED).stream()
+                    .anyMatch(call -> last.equals(call.data().get("sequenceNumber"))));
             assertThat(receiver.calls(EventType.IDLE)).isEmpty();
-            service.ahead.addAndGet(Duration.ofHours(2).toMillis());
+            service.advance(Duration.ofHours(2));
             await().until(() -> receiver.calls(EventType.IDLE).size() == 1);
             Receiver.Call idle = receiver.calls(EventType.IDLE).get(0);
-            List<Receiver.Call> edits = receiver.calls(EventType.EDITED);
-            assertThat(idle.data()).isEqualTo(edits.get(edits.size() - 1).data());
+            assertThat(idle.data().get("sequenceNumber")).isEqualTo(last);
+            assertThat(receiver.calls(EventType.EDITED)).extracting(Receiver.Call::data).contains(idle.data());
             assertThat(idle.data().integer("sequenceNumber", 1, 10_000)).isGreaterThan(first + 1000);
             assertThat(receiver.calls(EventType.CREATED)).hasSize(1);
             assertThat(receiver.calls()).extracting(Receiver.Call::id).doesNotHaveDuplicates();
@@ -109,10 +117,10 @@ class WebhooksTest {
             await().until(() -> receiver.calls(EventType.EDITED).size() == 1);
             increment(document, 30);
             service.call("POST", "/acme/webhooks", "{'url':'" + receiver.url("other.example.org") + "'}");
-            service.ahead.addAndGet(Duration.ofMinutes(59).toMillis());
+            service.advance(Duration.ofMinutes(59));
             increment(document, 1);
             assertThat(receiver.calls(EventType.EDITED)).hasSize(1);
-            service.ahead.addAndGet(Duration.ofMinutes(1).toMillis());
+            service.advance(Duration.ofMinutes(1));
             await().until(() -> receiver.calls(EventType.EDITED).size() == 3);
             assertThat(receiver.calls(EventType.EDITED).subList(1, 3)).extracting(Receiver.Call::id)
                     .as("one event for both webhooks").containsOnly(receiver.calls(EventType.EDITED).get(1).id());
@@ -128,7 +136,7 @@ class WebhooksTest {
                 await().until(() -> receiver.calls(EventType.EDITED).size() == 1);
             }
             try (WebhookService service = service(WebhookService.OPTIONS)) {
-                service.ahead.addAndGet(Duration.ofHours(2).toMillis());
+                service.advance(Duration.ofHours(2));
                 await().until(() -> receiver.calls(EventType.IDLE).size() == 1);
             }
             // A delivery is repeated if the service stopped before it had stored the response.
@@ -139,6 +147,7 @@ class WebhooksTest {
     @Test
     void repeatsFailedDeliveriesAndShowsThem() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
+            service.stopClock();
             receiver.status = 302;
             JsonObject webhook = service.register(receiver.url("hooks.example.org"));
             String path = "/acme/webhooks/" + webhook.string("id");
@@ -152,7 +161,7 @@ class WebhooksTest {
 
             receiver.status = 200;
             String secret = service.call("POST", path + "/secret", "").string("secret");
-            service.ahead.addAndGet(6000);
+            service.advance(Duration.ofSeconds(6));
             await().until(() -> receiver.calls().size() == 2);
             Receiver.Call second = receiver.calls().get(1);
             assertThat(second.id()).isEqualTo(id);
@@ -160,7 +169,7 @@ class WebhooksTest {
                     Long.parseLong(second.timestamp()), second.body()));
             await().until(() -> !service.call("GET", path, "").has("failingSince"));
 
-            service.ahead.addAndGet(Duration.ofHours(25).toMillis());
+            service.advance(Duration.ofHours(25));
             service.call("POST", path + "/deliveries/" + id, "");
             await().until(() -> receiver.calls().size() == 3);
             assertThat(receiver.calls().get(2).signature()).as("only the new secret").doesNotContain(" ");
@@ -170,11 +179,12 @@ class WebhooksTest {
     @Test
     void switchesOffAWebhookThatFailsForDays() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
+            service.stopClock();
             receiver.status = 500;
             String path = "/acme/webhooks/" + service.register(receiver.url("hooks.example.org")).string("id");
             service.call("POST", path + "/test", "");
             await().until(() -> service.call("GET", path, "").has("failingSince"));
-            service.ahead.addAndGet(Duration.ofDays(6).toMillis());
+            service.advance(Duration.ofDays(6));
             await().until(() -> service.call("GET", path, "").has("reason"));
             assertThat(service.call("GET", path, "").string("reason")).startsWith("Every delivery has failed since 2")
                     .endsWith("The receiver responded 500");
@@ -255,6 +265,8 @@ class WebhooksTest {
                         WebhookService.OPTIONS);
                 ThalwegClient one = first.client();
                 ThalwegClient other = second.client()) {
+            first.stopClock();
+            second.stopClock();
             receiver.status = 503;
             String path = "/acme/webhooks/" + first.register(receiver.url("hooks.example.org")).string("id");
             second.call("PATCH", path, "{'enabled':true}");
@@ -266,10 +278,11 @@ class WebhooksTest {
             increment(open(other, "a0"), 1);
             await().until(
                     () -> first.call("GET", path + "/deliveries?failed=true", "").array("deliveries").size() >= 21);
+            first.awaitResults();
             receiver.status = 200;
             int failed = receiver.calls().size();
-            first.ahead.addAndGet(60_000);
-            second.ahead.addAndGet(60_000);
+            first.advance(Duration.ofMinutes(1));
+            second.advance(Duration.ofMinutes(1));
             await().until(
                     () -> first.call("GET", path + "/deliveries?failed=true", "").array("deliveries").size() == 0);
             List<Receiver.Call> delivered = receiver.calls().subList(failed, receiver.calls().size());
