@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,10 +53,9 @@ class CrashedStoreTest {
 
     private Path crash() throws IOException {
         Path copy = Files.createDirectory(directory.resolve("copy" + copies++));
-        try (Stream<Path> files = Files.list(data)) {
-            for (Path file : files.filter(each -> !each.toString().endsWith("-shm")).toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
+        // The store commits and copies pages in the background. In this order, no message is missed on its way.
+        for (String name : List.of(AppendLog.NAME, "documents.sqlite", "documents.sqlite-wal", "thalweg.lock")) {
+            Files.copy(data.resolve(name), copy.resolve(name));
         }
         return copy;
     }
