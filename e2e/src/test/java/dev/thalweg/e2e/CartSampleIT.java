@@ -1,10 +1,12 @@
 package dev.thalweg.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +31,12 @@ class CartSampleIT {
         return node;
     }
 
+    /* A node prints its cart, then subscribes, then reads its input. It does not print a change before the second step. */
+    private static void awaitSubscription(ChildProcess node) throws IOException {
+        node.writeLine("-nothing");
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(node.log()).contains("[nodes=["));
+    }
+
     static List<Path> versions() throws IOException {
         return Samples.versions("cart").stream().filter(version -> !Samples.isFirstRelease(version)).toList();
     }
@@ -40,6 +48,8 @@ class CartSampleIT {
         ChildProcess river = start(version, "river");
         ChildProcess mill = start(version, "mill");
         ChildProcess weir = start(version, "weir");
+        awaitSubscription(mill);
+        awaitSubscription(weir);
         river.writeLine("eggs");
         river.awaitLine("Written[nodes=[");
         mill.awaitLine("cart: eggs");
@@ -57,8 +67,14 @@ class CartSampleIT {
         alone.writeLine("eggs");
         assertThat(alone.awaitLine("TimedOut")).isEqualTo("[nodes=[weir], missing=[mill, river]]");
 
-        start(version, "river").awaitLine("cart: eggs tea");
-        start(version, "mill").awaitLine("cart: eggs tea");
+        Samples.signal("STOP", alone);
+        river = start(version, "river");
+        mill = start(version, "mill");
+        awaitSubscription(river);
+        awaitSubscription(mill);
+        Samples.signal("CONT", alone);
+        river.awaitLine("cart: eggs tea");
+        mill.awaitLine("cart: eggs tea");
         alone.awaitLine("cart: eggs tea");
     }
 

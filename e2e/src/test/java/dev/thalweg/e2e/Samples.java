@@ -95,4 +95,11 @@ final class Samples {
         return ProcessCommand.of(command).environment(Map.of("THALWEG_BUILT", "yes")).limit(Duration.ofMinutes(2))
                 .start();
     }
+
+    /** Sends a signal such as {@code STOP} or {@code CONT} to samples. */
+    static void signal(String name, ChildProcess... samples) throws IOException {
+        for (ChildProcess sample : samples) {
+            ProcessCommand.of("kill", "-" + name, Long.toString(sample.pid())).run();
+        }
+    }
 }

@@ -28,6 +28,12 @@ class TallySampleIT {
         return node;
     }
 
+    /* A node prints its total, then subscribes, then reads its input. It does not print a change before the second step. */
+    private static void awaitSubscription(ChildProcess node) throws IOException {
+        node.writeLine("0");
+        assertThat(node.awaitLine("counts by ")).isEqualTo("1 to 1000000 either way, not by 0");
+    }
+
     static List<Path> versions() throws IOException {
         return Samples.versions("tally").stream().filter(version -> !Samples.isFirstRelease(version)).toList();
     }
@@ -40,6 +46,8 @@ class TallySampleIT {
         ChildProcess mill = start(version, "mill");
         ChildProcess weir = start(version, "weir");
         river.awaitLine("total: 0");
+        awaitSubscription(mill);
+        awaitSubscription(weir);
         river.writeLine("5");
         weir.awaitLine("total: 5");
         weir.writeLine("7");
@@ -47,11 +55,13 @@ class TallySampleIT {
         river.awaitLine("total: 12");
         weir.kill();
 
-        mill.writeLine("0");
-        assertThat(mill.awaitLine("counts by ")).isEqualTo("1 to 1000000 either way, not by 0");
         mill.writeLine("10");
         mill.awaitLine("total: 22");
+        Samples.signal("STOP", river, mill);
         weir = start(version, "weir");
+        assertThat(weir.awaitLine("total: ")).isEqualTo("12");
+        awaitSubscription(weir);
+        Samples.signal("CONT", river, mill);
         weir.awaitLine("total: 22");
         weir.writeLine("100");
         mill.awaitLine("total: 122");
