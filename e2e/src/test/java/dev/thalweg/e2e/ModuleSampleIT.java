@@ -82,12 +82,8 @@ class ModuleSampleIT {
         Samples.install("samples/module");
         String url = browser.server().address("");
         String minutes = "minutes-" + UUID.randomUUID();
-        try (ChildProcess ada = Samples.run(version, "module",
-                List.of("minutes", "--url", url, "--name", "Ada", minutes));
-                ChildProcess bob = Samples.run(version, "module",
-                        List.of("minutes", "--url", url, "--name", "Bob", minutes))) {
-            ada.awaitLine("now online");
-            bob.awaitLine("now online");
+        try (ChildProcess ada = online(version, List.of("minutes", "--url", url, "--name", "Ada", minutes));
+                ChildProcess bob = online(version, List.of("minutes", "--url", url, "--name", "Bob", minutes))) {
             ada.writeLine("gauge 24");
             bob.awaitLine("minutes gauge 24");
             bob.writeLine("offline");
@@ -104,6 +100,13 @@ class ModuleSampleIT {
             ada.awaitLine("final 3 lines");
             bob.awaitLine("final 3 lines");
         }
+    }
+
+    /* Terminals start one after another, because each compiles the sample, and would overwrite what the other runs. */
+    private static ChildProcess online(Path version, List<String> arguments) throws IOException {
+        ChildProcess terminal = Samples.run(version, "module", arguments);
+        terminal.awaitLine("now online");
+        return terminal;
     }
 
     private static String minutes(ChildProcess terminal) {
