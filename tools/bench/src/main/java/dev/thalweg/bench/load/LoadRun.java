@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ final class LoadRun implements AutoCloseable {
     private final List<LoadClient> writers = new ArrayList<>();
     private final List<Summaries> summaries = new ArrayList<>();
     private boolean compiling = true;
+    private int minOperations;
     private Inspection inspection = () -> {
     };
 
@@ -92,6 +94,12 @@ final class LoadRun implements AutoCloseable {
     /** Measures the processor time of the service without that of its JIT compiler. */
     LoadRun ignoreCompiler() {
         compiling = false;
+        return this;
+    }
+
+    /** Continues the measurement until it has a number of operations, for at most a minute. */
+    LoadRun measureAtLeast(int operations) {
+        minOperations = operations;
         return this;
     }
 
@@ -130,6 +138,7 @@ final class LoadRun implements AutoCloseable {
             long others = toSummarizers();
             long began = System.nanoTime();
             sleep(seconds);
+            awaitOperations();
             double measured = (System.nanoTime() - began) / 1e9;
             double serverCpu = serverCpu().minus(serverBefore).toNanos() / 1e9;
             double generatorCpu = ownCpu().minus(generatorBefore).toNanos() / 1e9;
@@ -142,6 +151,15 @@ final class LoadRun implements AutoCloseable {
             return figures(measured, serverCpu, generatorCpu);
         } finally {
             pacer.interrupt();
+        }
+    }
+
+    private void awaitOperations() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        AtomicLong operations = new AtomicLong();
+        while (operations.get() < minOperations && System.nanoTime() < deadline) {
+            sleep(0.02);
+            inLoop(() -> operations.set(meter.operations()));
         }
     }
 

@@ -37,7 +37,8 @@ final class LoadRunTest {
     private Figures run(Target target, Preset preset) throws Exception {
         try (ServiceProcess service = target.start(work);
                 LoadRun run = new LoadRun(service, preset, target, 50)) {
-            return run.perform(0.2, 0.5);
+            // A service that has just started may not respond at all for half a second.
+            return run.measureAtLeast(50).perform(0.2, 0.5);
         }
     }
 }
