@@ -1,8 +1,9 @@
 // A service in processes of its own, and what Linux reports about them.
 import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
+import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Column } from "./columns.ts";
@@ -31,12 +32,19 @@ function proc(path: string): string {
 const field = (stat: string, number: number) => Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[number - 3] ?? 0);
 const micros = (stat: string) => (field(stat, 14) + field(stat, 15)) * MICROS_PER_TICK;
 
+/** Returns a port that stays free while a service starts: the system assigns only higher ones, and so does the testkit. */
 async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
+  for (;;) {
+    const port = randomInt(10_100, 11_000);
+    const server = createServer().listen(port, "127.0.0.1");
+    try {
+      await once(server, "listening");
+      await once(server.close(), "close");
+      return port;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
+    }
+  }
 }
 
 /** Starts a service, which is killed when this program ends. */
