@@ -36,7 +36,7 @@ record Board(TypedMap<Task> tasks) {
         http.createContext("/tasks", exchange -> {
             String title = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             board.edit(now -> now.tasks().set(UUID.randomUUID().toString(), new Task(title, false)));
-            board.synced().orTimeout(5, TimeUnit.SECONDS).join();
+            board.synced().orTimeout(30, TimeUnit.SECONDS).join();
             int count = board.read(now -> now.tasks().keys().size());
             System.out.println(count + " tasks");
             exchange.sendResponseHeaders(201, -1);
