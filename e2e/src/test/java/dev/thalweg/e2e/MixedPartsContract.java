@@ -66,11 +66,7 @@ abstract class MixedPartsContract extends MixedContract {
             for (int i = 0; i < 120; i++) {
                 two.his.call("map", "set", "k" + i % 10, i);
             }
-            // Fluid's summarizer must have nothing left, or its next summary could compete with Java's. It summarizes
-            // after a batch of this size, and never within one.
-            two.his.turn(IntStream.range(0, 120).mapToObj(i -> line("map", "set", "k" + i % 10, -i)).toList());
-            two.his.saved();
-            awaitSummary(log, two.id, lastOperation(log, two.id, from, two.his.sequenceNumber()));
+            stopFluidsSummarizer(two, awaitSummary(log, two.id, from));
             ThalwegClient bot = client("bot", ContainerServices.SUMMARIZER);
             Container summarizing = get(bot.getContainer(two.id, SCHEMA));
             settle(bot, summarizing, two.his);
@@ -88,6 +84,16 @@ abstract class MixedPartsContract extends MixedContract {
             await().atMost(PATIENCE).pollInterval(LOOK)
                     .until(() -> two.his.state("his-text").toJson().contains("does not know"));
         }
+    }
+
+    /* Its next summary could compete with Java's. Ada, who writes none, becomes the eldest client and is elected. */
+    private static void stopFluidsSummarizer(Two two, int summarized) {
+        two.his.saved();
+        two.his.disconnect();
+        await().atMost(PATIENCE).pollInterval(LOOK).until(() -> get(two.ada.call(
+                () -> two.hers.sequenceNumber() >= summarized && two.hers.quorum().members().values().stream()
+                        .allMatch(member -> member.client().interactive()))));
+        two.his.connect();
     }
 
     /* Whether both clients compress and split large messages, which the old format does not support. */
@@ -284,13 +290,6 @@ abstract class MixedPartsContract extends MixedContract {
 
     private OpLog log() {
         return new OpLog("http://127.0.0.1:" + port());
-    }
-
-    /* Returns the number of the last operation after a message. Fluid's service stores messages after it sends them. */
-    private static int lastOperation(OpLog log, String id, int from, int head) {
-        return await().atMost(PATIENCE).pollInterval(LOOK)
-                .until(() -> log.since(id, from), messages -> from + messages.size() >= head).stream()
-                .filter(message -> message.type() == MessageType.OP).toList().getLast().sequenceNumber();
     }
 
     /* Waits for a summary of at least that many operations and returns its sequence number. */
