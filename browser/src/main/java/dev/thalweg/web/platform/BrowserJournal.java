@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
+import org.teavm.jso.core.JSArray;
+import org.teavm.jso.typedarrays.Int8Array;
 
 /** A journal in an IndexedDB database, which all pages of one origin share. */
 /*
@@ -19,8 +21,8 @@ import org.teavm.jso.JSObject;
  * the order in which they started, including those of other pages. A write succeeds once its transaction is complete,
  * with `durability: "strict"`, so that the browser flushes it to disk first.
  *
- * Bytes are passed to JavaScript as described in BrowserBytes. The checksum of a record is computed as if its version
- * were 0: the version is the key of the record and unknown until the transaction runs.
+ * The database has bytes as a Uint8Array. The checksum of a record is computed as if its version were 0: the version is
+ * the key of the record and unknown until the transaction runs.
  */
 public final class BrowserJournal implements Journal {
     private static final int MAX_PAGE = 256;
@@ -118,7 +120,7 @@ public final class BrowserJournal implements Journal {
 
     @JSFunctor
     private interface Row extends JSObject {
-        void accept(int version, int sum, String bytes);
+        void accept(int version, int sum, Int8Array bytes);
     }
 
     @JSFunctor
@@ -150,13 +152,13 @@ public final class BrowserJournal implements Journal {
     public void append(String stream, int expected, List<byte[]> records, Outcome<StreamExtent> outcome) {
         JournalLimits.name(stream);
         JournalLimits.records(expected, records);
-        String[] texts = new String[records.size()];
+        JSArray<Int8Array> copies = new JSArray<>();
         int[] sums = new int[records.size()];
-        for (int i = 0; i < texts.length; i++) {
-            texts[i] = BrowserBytes.text(records.get(i));
+        for (int i = 0; i < sums.length; i++) {
+            copies.push(Int8Array.copyFromJavaArray(records.get(i)));
             sums[i] = JournalLimits.checksum(0, records.get(i));
         }
-        run((open, failed) -> append(open, stream, expected, texts, sums, made(stream, expected, outcome), failed),
+        run((open, failed) -> append(open, stream, expected, copies, sums, made(stream, expected, outcome), failed),
                 outcome);
     }
 
@@ -188,7 +190,7 @@ public final class BrowserJournal implements Journal {
         JournalLimits.name(stream);
         JournalLimits.version(version);
         JournalLimits.record(snapshot);
-        run((open, failed) -> save(open, stream, version, BrowserBytes.text(snapshot),
+        run((open, failed) -> save(open, stream, version, Int8Array.copyFromJavaArray(snapshot),
                 JournalLimits.checksum(0, snapshot), made(stream, version, outcome), failed), outcome);
     }
 
@@ -227,8 +229,8 @@ public final class BrowserJournal implements Journal {
         return message -> outcome.failed(Failure.temporary(0, "the browser's database failed: " + message));
     }
 
-    private static JournalEntry entry(int version, int sum, String text) {
-        byte[] bytes = BrowserBytes.of(text);
+    private static JournalEntry entry(int version, int sum, Int8Array stored) {
+        byte[] bytes = stored.copyToJavaArray();
         return JournalLimits.checksum(0, bytes) == sum ? new JournalEntry.Intact(version, bytes)
                 : new JournalEntry.Damaged(version, "the checksum is not that of its " + bytes.length + " bytes");
     }
@@ -253,7 +255,7 @@ public final class BrowserJournal implements Journal {
     @JSBody(params = "database", script = "database.close();")
     private static native void close(JSObject database);
 
-    @JSBody(params = {"database", "stream", "expected", "texts", "sums", "made", "failed"}, script = """
+    @JSBody(params = {"database", "stream", "expected", "copies", "sums", "made", "failed"}, script = """
             try {
               var transaction = database.transaction(['streams', 'records'], 'readwrite', { durability: 'strict' });
               var row, stale = -1;
@@ -263,9 +265,8 @@ public final class BrowserJournal implements Journal {
               streams.get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0, snapshot: null };
                 if (expected >= 0 && expected !== row.version) { stale = row.version; return; }
-                for (var i = 0; i < texts.length; i++) {
-                  var bytes = new Uint8Array(texts[i].length);
-                  for (var j = 0; j < bytes.length; j++) bytes[j] = texts[i].charCodeAt(j);
+                for (var i = 0; i < copies.length; i++) {
+                  var bytes = new Uint8Array(copies[i]);
                   row.version++;
                   records.put({ version: row.version, sum: sums[i], bytes: bytes }, [stream, row.version]);
                 }
@@ -273,8 +274,8 @@ public final class BrowserJournal implements Journal {
               };
             } catch (e) { setTimeout(function() { failed(String(e)); }, 0); }
             """)
-    private static native void append(JSObject database, String stream, int expected, String[] texts, int[] sums,
-            Made made, Failed failed);
+    private static native void append(JSObject database, String stream, int expected, JSArray<Int8Array> copies,
+            int[] sums, Made made, Failed failed);
 
     @JSBody(params = {"database", "stream", "after", "limit", "row", "done", "failed"}, script = """
             try {
@@ -282,11 +283,7 @@ public final class BrowserJournal implements Journal {
               var found = [];
               transaction.oncomplete = function() {
                 for (var i = 0; i < found.length; i++) {
-                  var bytes = found[i].bytes, parts = [];
-                  for (var j = 0; j < bytes.length; j += 8192) {
-                    parts.push(String.fromCharCode.apply(null, bytes.subarray(j, j + 8192)));
-                  }
-                  row(found[i].version, found[i].sum, parts.join(''));
+                  row(found[i].version, found[i].sum, new Int8Array(found[i].bytes));
                 }
                 done();
               };
@@ -332,7 +329,7 @@ public final class BrowserJournal implements Journal {
             """)
     private static native void truncate(JSObject database, String stream, int upTo, Made made, Failed failed);
 
-    @JSBody(params = {"database", "stream", "version", "text", "sum", "made", "failed"}, script = """
+    @JSBody(params = {"database", "stream", "version", "copy", "sum", "made", "failed"}, script = """
             try {
               var transaction = database.transaction(['streams'], 'readwrite', { durability: 'strict' });
               var row, stale = -1;
@@ -342,14 +339,12 @@ public final class BrowserJournal implements Journal {
               streams.get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0, snapshot: null };
                 if (row.snapshot && row.snapshot.version > version) { stale = row.snapshot.version; return; }
-                var bytes = new Uint8Array(text.length);
-                for (var i = 0; i < bytes.length; i++) bytes[i] = text.charCodeAt(i);
-                row.snapshot = { version: version, sum: sum, bytes: bytes };
+                row.snapshot = { version: version, sum: sum, bytes: new Uint8Array(copy) };
                 streams.put(row, stream);
               };
             } catch (e) { setTimeout(function() { failed(String(e)); }, 0); }
             """)
-    private static native void save(JSObject database, String stream, int version, String text, int sum, Made made,
+    private static native void save(JSObject database, String stream, int version, Int8Array copy, int sum, Made made,
             Failed failed);
 
     @JSBody(params = {"database", "stream", "row", "done", "failed"}, script = """
@@ -357,13 +352,7 @@ public final class BrowserJournal implements Journal {
               var transaction = database.transaction(['streams'], 'readonly');
               var snapshot = null;
               transaction.oncomplete = function() {
-                if (snapshot) {
-                  var bytes = snapshot.bytes, parts = [];
-                  for (var j = 0; j < bytes.length; j += 8192) {
-                    parts.push(String.fromCharCode.apply(null, bytes.subarray(j, j + 8192)));
-                  }
-                  row(snapshot.version, snapshot.sum, parts.join(''));
-                }
+                if (snapshot) row(snapshot.version, snapshot.sum, new Int8Array(snapshot.bytes));
                 done();
               };
               transaction.onabort = function() { failed(String(transaction.error)); };
