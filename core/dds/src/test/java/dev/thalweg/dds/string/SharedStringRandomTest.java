@@ -77,7 +77,12 @@ class SharedStringRandomTest {
         int end = Math.min(length, start + random.nextInt(5));
         JsonObject properties = JsonObject.of("k" + random.nextInt(2), JsonValue.of(random.nextInt(2)));
         int kind = random.nextInt(20);
-        if (kind < 9) {
+        if (kind < 2) {
+            // Summaries join the second insertion with the first if it follows directly and has equal properties.
+            string.groupOperation(List.of(new StringEdit.Insert(start, new Segment.Text("ab", JsonObject.EMPTY)),
+                    new StringEdit.Insert(start + 1 + kind, new Segment.Text("c", JsonObject.EMPTY)),
+                    new StringEdit.Insert(start + 3, new Segment.Text("d", properties))));
+        } else if (kind < 9) {
             string.insertText(start, Integer.toString(random.nextInt(100_000), 36));
         } else if (kind < 14) {
             string.removeText(start, end);

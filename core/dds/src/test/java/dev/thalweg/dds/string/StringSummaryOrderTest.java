@@ -50,4 +50,56 @@ class StringSummaryOrderTest {
         assertThat(authors).containsOnly("c0 at 3", "c1 at 4");
         assertThat(loaded.copy().string.getText()).isEqualTo("d");
     }
+
+    @Test
+    void onlyInsertionsThatContinueEachOtherInOneBatchAreJoined() throws ProtocolException {
+        StringNetwork network = new StringNetwork();
+        StringNetwork.Client ada = network.join();
+        StringNetwork.Client ben = network.join();
+        JsonObject bold = JsonObject.of("bold", JsonValue.of(true));
+        ada.string.groupOperation(List.of(insert(0, "a", JsonObject.EMPTY), insert(1, "bc", JsonObject.EMPTY),
+                insert(3, "d", JsonObject.EMPTY), insert(1, "e", JsonObject.EMPTY), insert(2, "f", bold),
+                insert(3, "g", bold)));
+        ada.string.insertText(4, "h", bold);
+        ada.sequence(2).receive(2);
+        StringNetwork.Client loaded = ada.copy();
+
+        assertThat(segments(ada)).containsExactly("\"abcd\"", "\"e\"", "{\"text\":\"fg\",\"props\":{\"bold\":true}}",
+                "{\"text\":\"h\",\"props\":{\"bold\":true}}");
+        // Ben has seen the batch, but not the insertion after it.
+        ben.receive(1);
+        ben.string.removeText(3, 6);
+        network.settle();
+        assertThat(loaded.string.getText()).isEqualTo("aefhd");
+        assertThat(loaded.string.snapshot()).isEqualTo(ada.string.snapshot());
+    }
+
+    @Test
+    void joinedInsertionsHaveALimitedLength() throws ProtocolException {
+        StringNetwork network = new StringNetwork();
+        StringNetwork.Client ada = network.join();
+        List<StringEdit> lines = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            lines.add(insert(100 * i, "x".repeat(100), JsonObject.EMPTY));
+        }
+        ada.string.groupOperation(lines);
+        network.settle();
+
+        assertThat(segments(ada)).map(String::length).containsExactly(4_002, 4_002, 2_002);
+    }
+
+    private static StringEdit insert(int position, String text, JsonObject properties) {
+        return new StringEdit.Insert(position, new Segment.Text(text, properties));
+    }
+
+    /* Returns the JSON of what the operations of a client's summary insert. */
+    private static List<String> segments(StringNetwork.Client client) throws ProtocolException {
+        String operations = Objects.requireNonNull(client.string.driver().summarize().tree("content"))
+                .requireText("catchupOps", "the summary");
+        List<String> segments = new ArrayList<>();
+        for (JsonValue message : ((JsonArray) JsonValue.parse(operations)).values()) {
+            segments.add(((JsonObject) message).object("contents").require("seg").toJson());
+        }
+        return segments;
+    }
 }

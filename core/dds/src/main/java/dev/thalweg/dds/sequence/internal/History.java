@@ -84,7 +84,7 @@ public final class History {
 
     /**
      * Returns the edits of the window. They keep their reference sequence number where possible, because it decides
-     * the place of insertions among tombstones.
+     * the place of insertions among tombstones. Consecutive insertions of text in a batch are joined.
      */
     public List<Message> messages() {
         List<Message> messages = new ArrayList<>();
@@ -94,10 +94,27 @@ public final class History {
             List<SequenceEdit> edits = reference == stamp.reference && !stamp.reconstructed ? stamp.sent()
                     : Rewriting.in(new View(stamp.sender, reference, false, stamp.order), stamp, sequence.positions());
             for (SequenceEdit edit : edits) {
-                messages.add(new Message(edit, stamp.sender.clientId, reference, stamp.sequenceNumber));
+                add(messages, new Message(edit, stamp.sender.clientId, reference, stamp.sequenceNumber));
             }
         }
         return messages;
+    }
+
+    /* Every view has all edits of a batch or none, so an insertion that continues the previous one can be a part of it. */
+    private static void add(List<Message> messages, Message next) {
+        Message last = messages.isEmpty() ? null : messages.get(messages.size() - 1);
+        if (last != null && last.sequenceNumber() == next.sequenceNumber() && last.reference() == next.reference()
+                && last.clientId().equals(next.clientId())
+                && last.edit() instanceof SequenceEdit.Insert one && one.content() instanceof String start
+                && next.edit() instanceof SequenceEdit.Insert other && other.content() instanceof String end
+                && other.position() == one.position() + one.length() && one.length() + other.length() <= MAX_LOADED
+                && one.properties().equals(other.properties())) {
+            messages.set(messages.size() - 1, new Message(
+                    new SequenceEdit.Insert(one.position(), start + end, one.length() + other.length(), one.properties()),
+                    last.clientId(), last.reference(), last.sequenceNumber()));
+        } else {
+            messages.add(next);
+        }
     }
 
     /** Begins to load a summary whose window starts at a sequence number. */
