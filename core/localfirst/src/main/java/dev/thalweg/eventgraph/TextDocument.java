@@ -89,7 +89,8 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
     public String waitingText() {
         StringBuilder text = new StringBuilder();
         for (Batch run : store.waitingRuns()) {
-            text.append(((Chars) run.inserted).chars(), 0, run.inserted.length());
+            // With an array as the argument, browser programs could not use native strings as builders.
+            text.append(new String(((Chars) run.inserted).chars(), 0, run.inserted.length()));
         }
         return text.toString();
     }

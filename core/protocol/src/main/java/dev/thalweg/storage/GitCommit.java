@@ -44,11 +44,11 @@ public record GitCommit(
 
     @Override
     public byte[] body() {
-        StringBuilder text = new StringBuilder("tree ").append(tree).append('\n');
+        StringBuilder text = new StringBuilder().append("tree ").append(tree).append('\n');
         for (String parent : parents) {
             text.append("parent ").append(parent).append('\n');
         }
-        String who = author + " <" + email + "> " + Long.toString((long) seconds) + " +0000\n";
+        String who = author + " <" + email + "> " + JsonValue.of(seconds).toJson() + " +0000\n";
         text.append("author ").append(who).append("committer ").append(who).append('\n').append(message);
         return Utf8.encode(text.toString());
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.replication;
 
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class MemoryJournal implements Journal {
         }
         if (bytes + more > maxBytes) {
             outcome.failed(Failure.temporary(FULL, "the memory for documents is full, the limit is "
-                    + (long) maxBytes + " bytes"));
+                    + JsonValue.of(Math.floor(maxBytes)).toJson() + " bytes"));
             return;
         }
         bytes += more;

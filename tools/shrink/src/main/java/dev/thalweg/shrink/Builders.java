@@ -13,7 +13,8 @@ import java.util.Map;
  */
 /*
  * TeaVM inlines some methods of the class, so the whole program reads its length field; these reads become reads of the
- * string's length. Programs that use the array in any other way are not changed.
+ * string's length. Programs that use the array in any other way are not changed. That happens if TeaVM inlines a method
+ * with only one caller, for example the one that appends a long.
  */
 final class Builders {
     private static final String TABLE = "$$builder";
@@ -52,6 +53,8 @@ final class Builders {
             left -= count(function);
         }
         if (left > 0) {
+            System.out.println("  a program keeps its slower string builders, because " + left + " uses of "
+                    + BUFFER + " have no replacement");
             return;
         }
         rewritten.forEach((function, shorter) -> {
