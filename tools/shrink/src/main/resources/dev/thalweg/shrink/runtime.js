@@ -7,12 +7,28 @@ const $$instead = {
   // The decoder reads a long text in one call. It replaces unpaired surrogates by U+FFFD, so a text with such a
   // character is decoded one by one.
   $rt_charArrayToString: (array, offset, count) => {
+    // A view of a small array is slow, because the engine must allocate its buffer first.
+    if (count < 13) {
+      let few = "";
+      for (let i = 0; i < count; i++) {
+        few += String.fromCharCode(array[offset + i]);
+      }
+      return few;
+    }
     let letters = array.subarray(offset, offset + count);
     if (count < 1024) {
       return String.fromCharCode.apply(null, letters);
     }
     let text = new TextDecoder("utf-16le", { ignoreBOM: true }).decode(letters);
     return text.includes("\ufffd") ? letters.reduce((all, letter) => all + String.fromCharCode(letter), "") : text;
+  },
+  // Most arrays are small, and calling `fill` takes longer than filling them.
+  $rt_createArray: (cls, size) => {
+    let data = new Array(size);
+    for (let i = 0; i < size; i++) {
+      data[i] = null;
+    }
+    return new ($rt_arraycls(cls))(data);
   },
   // It is only called with arrays.
   jlr_Array_getLength: $array => $array.data.length,
