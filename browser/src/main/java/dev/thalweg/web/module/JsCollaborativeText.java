@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.CollaborativeText;
@@ -107,6 +108,19 @@ final class JsCollaborativeText {
                 case TextEdit.Retain retain -> with(retaining(retain.length()), retain.attributes());
                 case TextEdit.Insert insert -> with(inserting(insert.text()), insert.attributes());
                 case TextEdit.Delete delete -> deleting(delete.length());
+            });
+        }
+        return array;
+    }
+
+    /** Returns the edits of a change in the same form. */
+    static JSObject out(RichChange change) {
+        JSArray<JSObject> array = new JSArray<>();
+        for (RichChange.Edit edit : change.edits()) {
+            array.push(switch (edit) {
+                case RichChange.Edit.Retain retain -> with(retaining(retain.length()), retain.attributes());
+                case RichChange.Edit.Insert insert -> with(inserting(insert.text()), insert.attributes());
+                case RichChange.Edit.Delete delete -> deleting(delete.length());
             });
         }
         return array;

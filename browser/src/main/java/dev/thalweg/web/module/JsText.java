@@ -109,7 +109,7 @@ public final class JsText {
 
     @JSExport
     public JSObject contents() {
-        return Js.out(text().contents().toJson());
+        return JsCollaborativeText.out(text().contents());
     }
 
     @JSExport
@@ -189,7 +189,7 @@ public final class JsText {
         RichChange change = text().mark(index(from, "from"), index(to, "to"), Js.text(name, "name"),
                 Js.value(value, "value"), expand(expand));
         edited();
-        return Js.out(change.toJson());
+        return JsCollaborativeText.out(change);
     }
 
     private static Expand expand(JSObject value) {
@@ -207,7 +207,7 @@ public final class JsText {
     public JSObject merge(JSObject bytes) throws ProtocolException {
         RichChange change = text().merge(Bytes.in(bytes, "bytes")).change();
         edited();
-        return Js.out(change.toJson());
+        return JsCollaborativeText.out(change);
     }
 
     @JSExport
@@ -257,7 +257,7 @@ public final class JsText {
         List<EventRun> events = EventRun.read(DocumentKind.TEXT, Js.value(runs, "runs"));
         RichChange change = text().merge(text().read(events)).change();
         edited();
-        return Js.out(change.toJson());
+        return JsCollaborativeText.out(change);
     }
 
     @JSExport
@@ -357,7 +357,7 @@ public final class JsText {
         editing();
         RichChange change = text().undo(tools().undo());
         edited();
-        return Js.out(change.toJson());
+        return JsCollaborativeText.out(change);
     }
 
     @JSExport
@@ -365,6 +365,6 @@ public final class JsText {
         editing();
         RichChange change = text().redo(tools().undo());
         edited();
-        return Js.out(change.toJson());
+        return JsCollaborativeText.out(change);
     }
 }

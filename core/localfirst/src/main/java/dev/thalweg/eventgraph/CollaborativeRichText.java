@@ -55,6 +55,11 @@ final class CollaborativeRichText extends AbstractText {
     }
 
     @Override
+    protected char unitAt(int position) {
+        return text.history().document().unitAt(position);
+    }
+
+    @Override
     protected void read(int from, int to, Delta contents) {
         text.contents(from, to).forEach(edit -> contents.add(convert(edit)));
     }

@@ -259,6 +259,9 @@ final class MarkIndex {
 
     /** Returns the properties in effect after a boundary. */
     JsonObject attributes(Boundary boundary) {
+        if (boundary.latest.isEmpty()) {
+            return JsonObject.EMPTY;
+        }
         JsonObject.Builder attributes = JsonObject.builder();
         boundary.latest.forEach((name, event) -> {
             JsonValue value = value(event);

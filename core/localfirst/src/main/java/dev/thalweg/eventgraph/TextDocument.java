@@ -95,6 +95,11 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         return text.toString();
     }
 
+    /** Returns the unit at a position before the end. */
+    char unitAt(int position) {
+        return rope.charAt(position);
+    }
+
     void requireRange(int from, int to) {
         if (from < 0 || to < from || to > rope.length()) {
             throw new IllegalArgumentException(

@@ -40,6 +40,9 @@ public abstract class AbstractText implements CollaborativeText {
     /** Creates a text without listeners. */
     protected AbstractText() {}
 
+    /** Returns the UTF-16 code unit at a position before the end. */
+    protected abstract char unitAt(int position);
+
     /** Appends the contents of a valid range. */
     protected abstract void read(int from, int to, Delta contents);
 
@@ -225,14 +228,10 @@ public abstract class AbstractText implements CollaborativeText {
     }
 
     private void requireOutsidePair(int position) {
-        if (position > 0 && position < length() && Character.isLowSurrogate(charAt(position))
-                && Character.isHighSurrogate(charAt(position - 1))) {
+        if (position > 0 && position < length() && Character.isLowSurrogate(unitAt(position))
+                && Character.isHighSurrogate(unitAt(position - 1))) {
             throw new IllegalArgumentException("position " + position + " is inside a surrogate pair");
         }
-    }
-
-    private char charAt(int position) {
-        return ((TextEdit.Insert) contents(position, position + 1).get(0)).text().charAt(0);
     }
 
     private static void requirePairs(String text) {

@@ -154,6 +154,9 @@ public final class Delta {
     }
 
     static JsonObject withoutNulls(JsonObject attributes) {
+        if (attributes.size() == 0) {
+            return attributes;
+        }
         JsonObject.Builder kept = JsonObject.builder();
         for (int i = 0; i < attributes.size(); i++) {
             if (!(attributes.value(i) instanceof JsonNull)) {

@@ -71,6 +71,12 @@ final class CollaborativeString extends AbstractText {
     }
 
     @Override
+    protected char unitAt(int position) {
+        String unit = string.getText(position, position + 1);
+        return unit.isEmpty() ? MARKER : unit.charAt(0);
+    }
+
+    @Override
     protected void read(int from, int to, Delta contents) {
         string.getSegments(from, to).forEach(segment -> contents.add(insertion(segment)));
     }
