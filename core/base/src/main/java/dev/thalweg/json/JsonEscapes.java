@@ -6,6 +6,18 @@ final class JsonEscapes {
 
     private JsonEscapes() {}
 
+    /** Returns the index of the next quote, backslash or control character, or the length of the text. */
+    static int plainEnd(String text, int from) {
+        int length = text.length();
+        for (int at = from; at < length; at++) {
+            char c = text.charAt(at);
+            if (c == '"' || c == '\\' || c < ' ') {
+                return at;
+            }
+        }
+        return length;
+    }
+
     /** Returns the escape sequence of a quote, a backslash, a control character or a lone surrogate. */
     static String of(char unit) {
         return switch (unit) {

@@ -276,8 +276,9 @@ public final class JsonReader {
         for (int i = 0; i < count; i++) {
             builder.put(similar.name(i), values[i]);
         }
-        for (; name != null; name = nextName()) {
-            builder.put(name, value());
+        for (JsonValue previous = JsonNull.NULL; name != null; name = nextName()) {
+            previous = value(previous);
+            builder.put(name, previous);
         }
         return builder.build();
     }
@@ -361,18 +362,15 @@ public final class JsonReader {
 
     /* Moves to the next quote or backslash of a string, and returns whether it is the quote. */
     private boolean skipPlain() throws ProtocolException {
-        for (int at = offset; at < length; at++) {
-            char c = text.charAt(at);
-            if (c == '"' || c == '\\' || c < ' ') {
-                offset = at;
-                if (c < ' ') {
-                    throw unexpected("an escaped control character");
-                }
-                return c == '"';
-            }
+        offset = JsonEscapes.plainEnd(text, offset);
+        if (offset == length) {
+            throw unexpected("the end of a string");
         }
-        offset = length;
-        throw unexpected("the end of a string");
+        char c = text.charAt(offset);
+        if (c < ' ') {
+            throw unexpected("an escaped control character");
+        }
+        return c == '"';
     }
 
     private char escape() throws ProtocolException {

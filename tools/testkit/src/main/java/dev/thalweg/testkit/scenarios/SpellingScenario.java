@@ -20,6 +20,8 @@ final class SpellingScenario {
     private static final int CASES = 40;
     private static final char[] CHARACTERS = {'a', 'Z', '7', ' ', '%', '/', '+', '-', '=', '&', '\'', '\n', '\u00e9',
         '\u20ac', '\ud83d', '\ude00', '\udc00', '\uffff'};
+    private static final String[] INTERRUPTIONS = {"\\n", "\\\"", "\\\\", "\\u20ac", " ", "\u007f", "\ud83d", "\u2028",
+        "\0", "\u001f", "\\"};
     private static final String DIGITS = "0123456789";
 
     private SpellingScenario() {}
@@ -43,6 +45,7 @@ final class SpellingScenario {
             results.add(new JsonString(Base64.encode(bytes) + " " + Base64.encodeForUrl(bytes)));
             results.add(new JsonString(Base64.encode(Base64.decodeForUrl(Base64.encodeForUrl(bytes)))));
             results.add(new JsonString(decoded(text(rng, 9))));
+            results.add(new JsonString(read(quoted(rng))));
             byte[] utf8 = Utf8.encode(longText(rng));
             results.add(new JsonString(Utf8.decode(utf8)));
             utf8[rng.below(utf8.length)] ^= (byte) (1 << rng.below(8));
@@ -57,6 +60,15 @@ final class SpellingScenario {
                 + "c".repeat(rng.below(5));
     }
 
+    /* A JSON string with runs of all lengths between its escapes. It may be invalid or have no end. */
+    private static String quoted(Rng rng) {
+        StringBuilder json = new StringBuilder().append('"');
+        for (int i = rng.below(4); i > 0; i--) {
+            json.append("\u00e9".repeat(rng.below(60))).append(INTERRUPTIONS[rng.below(INTERRUPTIONS.length)]);
+        }
+        return json.append("x".repeat(rng.below(60))).append(rng.chance(90) ? "\"" : "").toString();
+    }
+
     private static String decimal(Rng rng) {
         StringBuilder text = new StringBuilder(rng.chance(20) ? "-" : "").append(rng.between(1, 9));
         for (int i = rng.below(25); i > 0; i--) {
@@ -69,9 +81,9 @@ final class SpellingScenario {
         return rng.chance(50) ? text.toString() : text.append('e').append(rng.between(-340, 330)).toString();
     }
 
-    private static String read(String number) {
+    private static String read(String json) {
         try {
-            return JsonValue.parse(number).toJson();
+            return JsonValue.parse(json).toJson();
         } catch (ProtocolException e) {
             return String.valueOf(e.getMessage());
         }
