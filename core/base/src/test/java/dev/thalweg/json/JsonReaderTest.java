@@ -23,7 +23,8 @@ class JsonReaderTest {
         "{\"a\":1]",
         "{\"a\":1}}", "[]]", "[] []", "{} x", "\u00a01", "\ufeff1", "\u000b1", "\f1", "// c\n1", "/**/1", "1//",
         "[1]//",
-        "\u0660", "\uff11", "null null", "\u0000", "1\u0000", "[1\u0000]", "[01]", "[00]", "[1.]", "[1e]", "[1a]", "[12",
+        "\u0660", "\uff11", "null null", "\u0000", "1\u0000", "[1\u0000]", "[01]", "[00]", "[1.]", "[1e]", "[1a]",
+        "[12",
         "[{\"a\\\"\":1},{\"a\"\":1}]", "[{\"\\n\":1},{\"\n\":1}]", "[{\"a\":1},{\"a\":1,}]"})
     void rejectsInvalidJson(String text) {
         assertThatThrownBy(() -> JsonValue.parse(text)).isInstanceOf(ProtocolException.class)
@@ -69,7 +70,8 @@ class JsonReaderTest {
         List<String> objects = Stream.of("{}", "{'':1}", "{'a':2}", "{'ab':3}", "{'\\u0061':4}", "{'a':5,'b':6}",
                 "{'b':7,'a':8}", "{'a':9,'a':10}", "{'a':1,'b':2,'a':3}", "{'a':{'a':1},'b':[{'b':[2]},{'b':[]}]}",
                 "{'a':{'b':1},'b':{}}", "{'\\\\n':'x\\ty'}", "{'\\n':'\\u20ac\\n'}",
-                "{'a':1,'b':2,'c':3,'d':4,'e':5,'f':6,'g':7,'h':8,'i':9}").map(text -> text.replace('\'', '"')).toList();
+                "{'a':1,'b':2,'c':3,'d':4,'e':5,'f':6,'g':7,'h':8,'i':9}").map(text -> text.replace('\'', '"'))
+                .toList();
         for (String one : objects) {
             for (String other : objects) {
                 JsonValue both = JsonValue.parse("[" + one + "," + other + "," + other + "]");

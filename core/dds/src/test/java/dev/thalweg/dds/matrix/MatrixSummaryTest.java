@@ -53,7 +53,8 @@ class MatrixSummaryTest {
 
     @Test
     void readsEveryKindOfValue() throws Exception {
-        SharedMatrix matrix = load("[1,2]", "[ [[[[ [0,1,{'a':2}, -2.5 ,null,null,null,null,null,7e1]]]]],[null],null,7]");
+        SharedMatrix matrix = load("[1,2]",
+                "[ [[[[ [0,1,{'a':2}, -2.5 ,null,null,null,null,null,7e1]]]]],[null],null,7]");
         assertThat(matrix.snapshot().toJson()).contains("[[0,10000,-2.5],[1,10000,70]]");
     }
 

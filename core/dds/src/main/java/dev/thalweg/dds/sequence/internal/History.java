@@ -110,7 +110,8 @@ public final class History {
                 && other.position() == one.position() + one.length() && one.length() + other.length() <= MAX_LOADED
                 && one.properties().equals(other.properties())) {
             messages.set(messages.size() - 1, new Message(
-                    new SequenceEdit.Insert(one.position(), start + end, one.length() + other.length(), one.properties()),
+                    new SequenceEdit.Insert(one.position(), start + end, one.length() + other.length(),
+                            one.properties()),
                     last.clientId(), last.reference(), last.sequenceNumber()));
         } else {
             messages.add(next);
