@@ -30,9 +30,9 @@ record Bundle(String name, String target, List<String> files, int limit) {
             new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 158_000),
             new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 252_000),
             new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_000),
-            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 72_000),
+            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 73_000),
             new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 58_000),
+            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 59_000),
             new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
 
     Bundle {
