@@ -1,6 +1,7 @@
 // Opens, edits and closes documents of a service. Prints the name of each part that works.
 // usage: node documents.mjs MODULE URL PROJECT, where PROJECT has the package ws
 import assert from "node:assert/strict";
+import { getEventListeners } from "node:events";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -95,6 +96,12 @@ const { acquisition } = await bob.initialObjects.jobs.waitAndAcquire();
 assert.equal(acquisition.value, "first");
 await assert.rejects(client("Cy").open("other", schema, { signal: AbortSignal.abort() }), { name: "AbortError" });
 await assert.rejects(client("Cy").open(id, schema, { signal: {} }), { code: "argument" });
+// A call that fails at once leaves no listener, and passes on the error of the application.
+const { signal } = new AbortController();
+await assert.rejects(ada.stored({ signal }), { code: "state" });
+const mine = Object.freeze(new Error("mine"));
+await assert.rejects(client("Cy").create(schema, { signal, initialize() { throw mine; } }), (error) => error === mine);
+assert.deepEqual(getEventListeners(signal, "abort"), []);
 console.log("signal");
 
 const address = `thalweg://${new URL(url).host}/tinylicious/${river}`;
