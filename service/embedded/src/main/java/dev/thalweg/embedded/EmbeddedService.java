@@ -180,10 +180,10 @@ public final class EmbeddedService implements AutoCloseable {
     /**
      * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. Listeners then
      * get ten seconds to catch up. After that, the clients of this application send their last edits, each for up to 30
-     * seconds, and are closed. Listeners are told of these edits, too, but cannot open documents any more.
+     * seconds, and are closed. Listeners also receive these edits, but cannot open documents any more.
      *
      * <p>On the thread of one of its clients, this returns before that is done, and errors are logged. A listener that
-     * closes the service is told of the remaining edits after its call. Further calls wait until the service has stopped,
+     * closes the service receives the remaining edits after its call. Further calls wait until the service has stopped,
      * except on the threads of its clients and listeners.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
