@@ -4,9 +4,23 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 /** The entry points whose types the others use, in the order in which a type is looked for. */
 const SHARED = ["thalweg.d.ts", "thalweg-local.d.ts", "thalweg-full.d.ts"];
 
+/** The parsed files of TypeScript's library and of other packages, which all compilations share. */
+const installed = new Map();
+
+/** Returns whether an entry point has a folder of its own below the one with `thalweg.d.ts`. */
+export const isInFolder = (ts, entry) => ts.sys.fileExists(join(dirname(entry), "..", SHARED[0]));
+
 /** Returns a compiler host that takes other packages from a project. */
 export function hostFor(ts, options, project) {
     const host = ts.createCompilerHost(options);
+    const { getSourceFile } = host;
+    host.getSourceFile = (file, ...rest) => {
+        const source = installed.get(file) ?? getSourceFile(file, ...rest);
+        if (file.includes("/node_modules/")) {
+            installed.set(file, source);
+        }
+        return source;
+    };
     host.resolveModuleNameLiterals = (names, file) => names.map(({ text }) =>
         ts.resolveModuleName(text, text.startsWith(".") ? file : resolve(project, "index.ts"), options, host));
     return host;
@@ -21,8 +35,9 @@ export function joined(ts, options, project, entry) {
     if (ts.preProcessFile(text).importedFiles.length === 0) {
         return { names: new Map(), imports: [], text: text.replace(/^export \{\};$|^declare global \{$[^]*?^\}$/gm, "") };
     }
-    const root = entry.endsWith(`${sep}index.d.ts`) ? dirname(dirname(entry)) : dirname(entry);
-    const others = root === dirname(entry) ? [] : SHARED.map((name) => join(root, name));
+    const root = isInFolder(ts, entry) ? dirname(dirname(entry)) : dirname(entry);
+    const others = root === dirname(entry) ? []
+        : [...SHARED.map((name) => join(root, name)), join(dirname(entry), "index.d.ts")].filter((file) => file !== entry);
     const program = ts.createProgram([entry, ...others], options, hostFor(ts, options, project));
     const checker = program.getTypeChecker();
     const target = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
@@ -63,5 +78,6 @@ export function joined(ts, options, project, entry) {
         node.forEachChild(follow);
     }
     exported.forEach(add);
-    return { names, imports: [...imports], text: [...statements.values()].join("\n") };
+    // Two files can declare the same unexported type.
+    return { names, imports: [...imports], text: [...new Set(statements.values())].join("\n") };
 }

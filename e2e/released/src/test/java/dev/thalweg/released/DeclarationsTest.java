@@ -2,15 +2,21 @@ package dev.thalweg.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +29,8 @@ class DeclarationsTest {
     /** It has TypeScript, and the packages of the editors and of React. */
     private static final String PROJECT = "integrations/js";
     private static final Pattern ENTRY_POINT = Pattern
-            .compile("[^/]+/(thalweg(-local|-full)?|schema|fluid-tokens|.+/index)\\.d\\.ts");
+            .compile("[^/]+/(thalweg(-local|-full)?|schema|fluid-tokens|.+/index"
+                    + "|comments/(prosemirror|tiptap|react))\\.d\\.ts");
     private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
     private static final String SCHEMA = "schema.d.ts";
     /** The declarations that are not those of the ES modules, by the names of their copies. */
@@ -36,6 +43,8 @@ class DeclarationsTest {
     /** The declarations of this build's npm package. */
     @TempDir
     static Path current;
+    /** One process answers all tests, because starting TypeScript takes longer than a comparison. */
+    private static @Nullable Process comparison;
 
     @BeforeAll
     static void build() throws Exception {
@@ -44,6 +53,14 @@ class DeclarationsTest {
             for (Path file : files.filter(each -> each.toString().endsWith(".d.ts")).toList()) {
                 Files.copy(file, current.resolve(file.getFileName()));
             }
+        }
+        comparison = Node.start("node", "e2e/released/declarations.mjs", PROJECT);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (comparison != null) {
+            comparison.destroy();
         }
     }
 
@@ -109,14 +126,16 @@ class DeclarationsTest {
     @CsvSource(delimiter = '|', textBlock = """
             thalweg-full.d.ts | thalweg-matrix.d.ts | removeCols(       | deleteCols(    | SharedMatrix.removeCols
             react/index.d.ts  | react/status.d.ts   | readonly dirty:   | readonly busy: | Status.dirty
-            tiptap/index.d.ts | tiptap/index.d.ts   | const Collaboration | const Other  | Collaboration""")
+            tiptap/index.d.ts | tiptap/index.d.ts   | const Collaboration | const Other  | Collaboration
+            comments/index.d.ts  | comments/index.d.ts       | reopen(    | open(     | Comments.reopen
+            comments/tiptap.d.ts | comments/prosemirror.d.ts | }?: TextRange | }: TextRange | threadsAt""")
     void namesChangesInEveryFileOfAnEntryPoint(String entryPoint, String file, String before, String after,
             String member, @TempDir Path directory) throws Exception {
-        Path changed = Release.copy(RELEASED.resolve("a47e5cbc"), directory);
+        Path changed = Release.copy(RELEASED.resolve("58de32c2"), directory);
         String declarations = Files.readString(changed.resolve(file));
         assertThat(declarations).contains(before);
         Files.writeString(changed.resolve(file), declarations.replace(before, after));
-        assertThat(breaking("a47e5cbc/" + entryPoint, changed.resolve(entryPoint))).isNotEmpty()
+        assertThat(breaking("58de32c2/" + entryPoint, changed.resolve(entryPoint))).isNotEmpty()
                 .allMatch(line -> line.startsWith(member + ": "));
     }
 
@@ -131,10 +150,19 @@ class DeclarationsTest {
         return breaking(released, changed).stream().map(line -> line.replaceFirst(": .*", "")).toList();
     }
 
-    private static List<String> breaking(String released, Path current) throws IOException, InterruptedException {
-        List<String> lines = Node.run("e2e/released/declarations.mjs", RELEASED.resolve(released).toString(),
-                current.toString(), PROJECT, released.endsWith(SCHEMA) ? REQUESTS : "");
-        assertThat(lines.getLast()).matches("[1-9]\\d* checks");
-        return lines.subList(0, lines.size() - 1);
+    private static synchronized List<String> breaking(String released, Path current) throws IOException {
+        Process node = Objects.requireNonNull(comparison);
+        JsonArray request = JsonArray.ofStrings(List.of(RELEASED.resolve(released).toString(), current.toString(),
+                released.endsWith(SCHEMA) ? REQUESTS : ""));
+        node.outputWriter(StandardCharsets.UTF_8).append(request.toString()).append('\n').flush();
+        List<String> lines = new ArrayList<>();
+        while (true) {
+            String line = node.inputReader(StandardCharsets.UTF_8).readLine();
+            assertThat(line).as("the comparison ended after printing %s", lines).isNotNull().isNotEqualTo("0 checks");
+            if (line.matches("\\d+ checks")) {
+                return lines;
+            }
+            lines.add(line);
+        }
     }
 }

@@ -26,7 +26,7 @@ final class Node {
 
     /** Runs a script that installs packages; the test is skipped where that cannot be done. */
     static void script(String... command) throws IOException, InterruptedException {
-        Process script = start(command);
+        Process script = withoutInput(command);
         String output = output(script);
         Assumptions.assumeFalse(script.waitFor() == UNAVAILABLE, () -> "no packages from npm: " + output);
         assertThat(script.exitValue()).as(output).isZero();
@@ -38,14 +38,19 @@ final class Node {
      * @return the lines that it printed
      */
     static List<String> run(String... arguments) throws IOException, InterruptedException {
-        Process node = start(Stream.concat(Stream.of("node"), Stream.of(arguments)).toArray(String[]::new));
+        Process node = withoutInput(Stream.concat(Stream.of("node"), Stream.of(arguments)).toArray(String[]::new));
         String output = output(node);
         assertThat(node.waitFor()).as(output).isZero();
         return output.lines().toList();
     }
 
-    private static Process start(String... command) throws IOException {
-        Process process = new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true).start();
+    /** Starts a command whose output includes its errors. */
+    static Process start(String... command) throws IOException {
+        return new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true).start();
+    }
+
+    private static Process withoutInput(String... command) throws IOException {
+        Process process = start(command);
         process.getOutputStream().close();
         return process;
     }
