@@ -127,6 +127,41 @@ scenario("an anchor does not slide to a neighbour at the start of a text", [], a
     await expect(undefined);
 }, doc(p()));
 
+for (const label of ["", "Weather: "]) {
+    const forecast = doc(table(["Friday", `${label}sunny`], ["Saturday", `${label}foggy`]), "That is all.");
+
+    scenario(`a thread does not move to equal words in another cell "${label}"`, ["|sunny|"], async ({ ada, expect }) => {
+        ada.at("|sunny|").type("mild");
+        await expect(undefined);
+        ada.at("|foggy|").type("sunny");
+        await expect(undefined);
+        ada.run(undo).run(undo);
+        await expect("sunny");
+    }, forecast);
+
+    scenario(`a page that was opened later keeps a thread off another cell "${label}"`, ["|sunny|"], async ({ ada, ids: [id], settle, open }) => {
+        ada.at("|sunny|").type("mild");
+        const container = await open("reader");
+        const later = new Comments({ container, text: container.initialObjects.text });
+        ada.at("|foggy|").type("sunny");
+        await settle();
+        assert.equal(later.range(id), undefined);
+    }, forecast);
+}
+
+scenario("only comments of earlier releases have the text around their words", ["|all damages|"], async ({ ada, ids, expect }) => {
+    const { comments, text } = ada.options.container.initialObjects;
+    comments.set("old/first", {
+        author: "eve", name: "Eve", body: "Why?", created: 1, order: 0, text: text.handle.url, quote: "30 days", before: "\nPayment within ", after: " of delivery.\n",
+    });
+    ids.push("old");
+    await expect("all damages", "30 days");
+    ada.comments.reply("old", "Usual");
+    ada.comments.delete("old", "first");
+    assert.doesNotMatch(JSON.stringify(comments.entries()), /liable|within|delivery/);
+    assert.deepEqual(comments.entries().find(([key]) => key.startsWith("old/"))[1].around, [16, 35831, 14, 27480]);
+});
+
 scenario("replies, edits, resolving and deleting", ["|30 days|"], async ({ ada, bob, ids: [id], settle }) => {
     const shown = ({ comments }) => comments.thread(id)?.comments.map(({ author, body }) => `${author.name}: ${body}`);
     let events = 0;

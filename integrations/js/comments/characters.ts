@@ -99,6 +99,16 @@ export class Characters {
         return { from, to };
     }
 
+    /** Returns all ranges that have some characters. */
+    occurrences(characters: string): TextRange[] {
+        this.#whole ??= this.#chunks.join("");
+        const all = [];
+        for (let from = this.#whole.indexOf(characters); from >= 0 && characters !== ""; from = this.#whole.indexOf(characters, from + 1)) {
+            all.push({ from, to: from + characters.length });
+        }
+        return all;
+    }
+
     /** Returns the position of some characters if they occur exactly once. */
     findOnce(characters: string): number | undefined {
         this.#whole ??= this.#chunks.join("");

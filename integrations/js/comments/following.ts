@@ -2,19 +2,11 @@
 // are remembered and recognized when they come back.
 
 import type { Characters, Replacement, TextRange } from "./characters.js";
-import type { Quotation } from "./store.js";
+import type { Quotation, Surroundings } from "./store.js";
+import { compare, contextOf, identifies, MIN_AGREEMENT, surroundingsOf, type Context } from "./surroundings.js";
 
-const CONTEXT = 32;
-/* Fewer equal characters next to equal words can be chance. */
-const MIN_AGREEMENT = 5;
 /* Each press of the backspace key at the end of the words is one. */
 const MAX_LOSSES = 100;
-
-/** The characters around some words, within their blocks. */
-interface Context {
-    readonly before: string;
-    readonly after: string;
-}
 
 /** The words of a thread before an edit deleted their first or last character. */
 interface Loss extends Context {
@@ -35,28 +27,13 @@ interface Loss extends Context {
     tail: string;
 }
 
-const NOTHING_DELETED = { left: 0, right: 0, cut: "", offset: 0, head: "", tail: "" };
+const NOTHING_DELETED = { before: "", after: "", left: 0, right: 0, cut: "", offset: 0, head: "", tail: "" };
 const cuts = new WeakMap<readonly Replacement[], string>();
 
 function cutOf(characters: Characters, replacements: readonly Replacement[]): string {
     const cut = cuts.get(replacements) ?? replacements.map(({ from, to }) => characters.slice(from, to)).join("").trim();
     cuts.set(replacements, cut);
     return cut;
-}
-
-const isLowSurrogate = (unit: string | undefined) => unit !== undefined && (unit.charCodeAt(0) & 0xfc00) === 0xdc00;
-
-/** Returns a range without the halves of surrogate pairs at its ends, which cannot be stored. */
-export function wholeCharacters(characters: Characters, from: number, to: number): string {
-    const text = characters.slice(from, to + 1);
-    const length = to - Math.max(0, from);
-    return text.slice(isLowSurrogate(text[0]) ? 1 : 0, isLowSurrogate(text[length]) ? length - 1 : length);
-}
-
-export function contextOf(characters: Characters, { from, to }: TextRange): Context {
-    const before = wholeCharacters(characters, from - CONTEXT, from);
-    const after = wholeCharacters(characters, to, to + CONTEXT);
-    return { before: before.slice(Math.max(0, before.lastIndexOf("\n"))), after: after.slice(0, after.indexOf("\n") + 1 || undefined) };
 }
 
 /* Returns the part of the context that lies in a range. Editors add and drop white space and blocks at the ends of a paste. */
@@ -127,15 +104,19 @@ export class Anchor {
     to = 0;
     /** Whether the words were gone at the last check. */
     gone = true;
+    /* The first one is the quotation. */
     readonly #losses: Loss[];
+    readonly #surroundings: Surroundings | undefined;
+    /* Whether other words were written over them. Then they were not cut, and equal words elsewhere are not they. */
+    #overwritten = false;
     /* What the change that is being applied has left of the range, and the loss that it has caused. */
     #kept: TextRange | undefined;
     #latest: Loss | undefined;
 
     constructor(readonly id: string, readonly quotation: Quotation) {
         // Undo can bring the words back as they were before this client saw them.
-        const { quote: words, before = "", after = "" } = quotation;
-        this.#losses = words === "" ? [] : [{ ...NOTHING_DELETED, words, before, after, major: true, recovered: true }];
+        this.#losses = [{ ...NOTHING_DELETED, words: quotation.quote, major: true, recovered: true }];
+        this.#surroundings = surroundingsOf(quotation);
     }
 
     /** Whether it waits for deleted words. */
@@ -154,16 +135,17 @@ export class Anchor {
     adopt({ from, to }: TextRange): void {
         [this.from, this.to] = [from, to];
         this.#losses.forEach((loss) => loss.recovered ||= loss.major);
+        this.#overwritten = false;
     }
 
     /** Looks for words that were deleted before this client saw them, and returns whether it has moved to them. */
     search(characters: Characters): boolean {
-        const { quote, before, after = "" } = this.quotation;
-        const found = before === undefined || quote === "" ? undefined : characters.findOnce(before + quote + after);
-        if (found !== undefined) {
-            this.adopt({ from: found + before!.length, to: found + before!.length + quote.length });
+        const found = this.#surroundings && characters.occurrences(this.quotation.quote)
+            .filter((range) => compare(characters, range, this.#surroundings).certain);
+        if (found?.length === 1) {
+            this.adopt(found[0]!);
         }
-        return found !== undefined;
+        return found?.length === 1;
     }
 
     /**
@@ -216,6 +198,9 @@ export class Anchor {
                 head: first && !isWhole ? characters.slice(this.from, first.to) : "",
                 tail: last && !isWhole ? characters.slice(last.from, this.to) : "",
             };
+            if (this.#latest.major) {
+                this.#overwritten = deleted.before + deleted.after === "" && (first ?? last)!.inserted.trim() !== "";
+            }
             // The quotation stays, and so does the oldest loss, which has the most words.
             this.#losses.splice(2, this.#losses.push(this.#latest) - MAX_LOSSES);
         }
@@ -229,13 +214,13 @@ export class Anchor {
             return false;
         }
         const isLost = latest?.major === true || !this.words(insertions.characters);
-        const candidates = this.#losses.filter(({ recovered }) => isLost || !recovered).toReversed()
+        const candidates = this.#losses.filter(({ recovered, words }) => words !== "" && (isLost || !recovered)).toReversed()
             .toSorted((one, other) => Number(one.recovered) - Number(other.recovered) || other.words.length - one.words.length);
         for (const loss of candidates) {
             const found = this.#find(loss, insertions, kept, latest);
             if (found) {
                 this.#losses.slice(this.#losses.indexOf(loss)).forEach((each) => Object.assign(each, { recovered: true, head: "", tail: "" }));
-                [this.from, this.to] = [found.from, found.to];
+                [this.from, this.to, this.#overwritten] = [found.from, found.to, false];
                 break;
             }
         }
@@ -256,22 +241,24 @@ export class Anchor {
     /* Equal words are not enough: they must be at the old place, or have come with their old neighbours. */
     #find(loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): TextRange | undefined {
         let best: { range: TextRange; score: number; distance: number } | undefined;
-        const rest = this.words(insertions.characters, kept);
+        const { characters } = insertions;
+        const rest = this.words(characters, kept);
         const whole = loss.cut === "" ? undefined : insertions.all.find(({ inserted }) => inserted.trim() === loss.cut);
         insertions.forEachOccurrence(loss.words, (range, insertion) => {
-            const context = contextOf(insertions.characters, range);
-            const [sameBefore, sameAfter] = [context.before === loss.before, context.after === loss.after];
+            const stored = loss === this.#losses[0] ? compare(characters, range, this.#surroundings) : undefined;
+            const context = contextOf(characters, range);
+            const sides = stored?.sides ?? Number(context.before === loss.before) + Number(context.after === loss.after);
             const isHere = rest ? range.from <= rest.from && rest.to <= range.to
-                : range.from <= this.to && this.from <= range.to
-                    || insertion.at <= this.to && this.from <= endOf(insertion) && (sameBefore || sameAfter);
+                : range.from <= this.to && this.from <= range.to || insertion.at <= this.to && this.from <= endOf(insertion) && sides > 0;
             const pasted = within(context, range, insertion.at, endOf(insertion));
             const isPasted = insertion.at <= range.from && range.to <= endOf(insertion) && (insertion === whole
                 || pasted.before.length >= loss.left && loss.before.endsWith(pasted.before)
                 && pasted.after.length >= loss.right && loss.after.startsWith(pasted.after));
-            const score = agreement(context, loss);
+            const score = stored?.sides ?? agreement(context, loss);
             // Undo of a move brings a paragraph back as it was then, so one side may differ.
-            const isMoved = sameBefore && sameAfter || (!rest || latest?.major === true) && (sameBefore || sameAfter) && (score >= MIN_AGREEMENT || loss === latest);
-            if (isHere || (loss.major || loss === latest) && (isPasted || isMoved)) {
+            const isMoved = sides === 2 || (!rest || latest?.major === true) && sides > 0 && (score >= MIN_AGREEMENT || loss === latest);
+            const isElsewhere = stored?.certain ?? (this.#overwritten && loss !== latest ? sides === 2 && identifies(characters, context) : isPasted || isMoved);
+            if (isHere || (loss.major || loss === latest) && isElsewhere) {
                 const distance = Math.abs(range.from - insertion.at - loss.offset);
                 if (!best || score > best.score || score === best.score && distance < best.distance) {
                     best = { range, score, distance };

@@ -5,9 +5,10 @@ import type { SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
-import { contextOf, wholeCharacters, type Anchor } from "./following.js";
+import type { Anchor } from "./following.js";
 import { anchorsOf } from "./shared.js";
 import { compareIds, firstOf, Store, type Quotation, type StoredThread } from "./store.js";
+import { surroundingsAt, surroundingsOf, wholeCharacters } from "./surroundings.js";
 
 export type { CommentedContainer, TextRange };
 
@@ -163,9 +164,8 @@ export class Comments {
         if (quote === "") {
             throw invalid(`the range from ${from} to ${to} has no words`);
         }
-        const context = contextOf(characters, words);
-        const isUnique = quote.length === words.to - words.from && characters.findOnce(context.before + quote + context.after) !== undefined;
-        const quotation = { text: url, quote, ...(isUnique && context) };
+        const around = quote.length === words.to - words.from ? surroundingsAt(characters, words) : undefined;
+        const quotation = { text: url, quote, ...(around && { around }) };
         const id = randomId();
         this.#author();
         requireBody(body);
@@ -179,8 +179,9 @@ export class Comments {
     /** Adds a comment to a thread, and returns its id. A resolved thread stays resolved. */
     reply(threadId: string, body: string): string {
         const thread = this.#stored(threadId);
-        const { text, quote, before, after = "" } = firstOf(thread);
-        return this.#addComment(threadId, { text, quote, ...(before !== undefined && { before, after }) }, thread.comments.at(-1)![1].order + 1, body);
+        const { text, quote } = firstOf(thread);
+        const around = surroundingsOf(firstOf(thread));
+        return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body);
     }
 
     edit(threadId: string, commentId: string, body: string): void {

@@ -2,12 +2,17 @@
 
 import type { JsonValue, SharedMap } from "../thalweg.js";
 
+/** The length and the checksum of the characters before some words, and of those after them. */
+export type Surroundings = readonly [number, number, number, number];
+
 /** What a thread was written about. Each of its comments has a copy, so that none depends on another. */
 export interface Quotation {
     /** The URL of the handle of the string. A handle would give commenters the right to edit it. */
     readonly text: string;
     readonly quote: string;
-    /** The neighbourhood of the words. It is stored only if the text had them once with it. */
+    /** It is stored only if it identifies the place of the words. */
+    readonly around?: Surroundings;
+    /** What earlier releases store instead: the characters themselves. */
     readonly before?: string;
     readonly after?: string;
 }

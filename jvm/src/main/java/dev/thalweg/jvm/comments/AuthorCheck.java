@@ -78,13 +78,15 @@ final class AuthorCheck {
         }
         // Readers take the quotation from the first comment, which this one can become.
         Quotation others = quotationOfOthers(after.thread());
-        return others == null || others.equals(after.quotation()) ? null
+        // The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them.
+        return others == null || others.text().equals(after.quotation().text())
+                && others.quote().equals(after.quotation().quote()) ? null
                 : "A reply must have the quotation of its thread";
     }
 
     private @Nullable String anchor(Change change) {
         // An editor's undo or paste can take the words anywhere, and so can deleting and typing them.
-        if (editedTexts().contains(change.structure())) {
+        if (change.after() != null && editedTexts().contains(change.structure())) {
             return null;
         }
         Quotation quotation = quotationOfOthers(change.path().getLast());

@@ -9,27 +9,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The words on which a thread was started. Each of its comments has them, so that it survives the others.
  *
- * @param before what preceded the words in their block, or null if the three strings did not identify one place
- * @param after  what followed them, or null in the same case
+ * @param around null if nothing around the words identified their place
  */
-record Quotation(Handle text, String quote, @Nullable String before, @Nullable String after) {
+record Quotation(Handle text, String quote, @Nullable Surroundings around) {
     private static final int MAX_QUOTE = 1000;
-    private static final int MAX_CONTEXT = 32;
 
     /** Positions of a text; {@code to} is exclusive. */
     record Range(int from, int to) {}
 
     /** Returns the quotation of a range of the {@link #characters} of a text. */
     static Quotation of(Handle text, String characters, Range range) {
-        String quote = characters.substring(range.from,
-                boundary(characters, Math.min(range.to, range.from + MAX_QUOTE), -1));
-        int start = Math.max(range.from - MAX_CONTEXT, Math.max(0, characters.lastIndexOf('\n', range.from - 1)));
-        int newline = characters.indexOf('\n', range.to);
-        int end = Math.min(range.to + MAX_CONTEXT, newline < 0 ? characters.length() : newline + 1);
-        String before = characters.substring(boundary(characters, start, 1), range.from);
-        String after = characters.substring(range.to, boundary(characters, end, -1));
-        return quote.length() == range.to - range.from && only(characters, before + quote + after) >= 0
-                ? new Quotation(text, quote, before, after) : new Quotation(text, quote, null, null);
+        int end = Math.min(range.to, range.from + MAX_QUOTE);
+        String quote = characters.substring(range.from, splits(characters, end) ? end - 1 : end);
+        return new Quotation(text, quote,
+                quote.length() == range.to - range.from ? Surroundings.at(characters, range) : null);
     }
 
     /** Returns one character for each position: a newline for the start of a block, and U+FFFC for another marker. */
@@ -79,20 +72,19 @@ record Quotation(Handle text, String quote, @Nullable String before, @Nullable S
     /** Returns the only place that has the words and what was around them, or null. */
     @Nullable
     Range find(String characters) {
-        if (before == null || after == null || quote.isEmpty()) {
+        if (around == null || quote.isEmpty()) {
             return null;
         }
-        int found = only(characters, before + quote + after);
-        return found < 0 ? null : new Range(found + before.length(), found + before.length() + quote.length());
-    }
-
-    /** Returns the position of a string that occurs exactly once, or else -1. */
-    private static int only(String characters, String wanted) {
-        int found = characters.indexOf(wanted);
-        return found >= 0 && characters.indexOf(wanted, found + 1) < 0 ? found : -1;
-    }
-
-    private static int boundary(String characters, int position, int step) {
-        return splits(characters, position) ? position + step : position;
+        Range found = null;
+        for (int from = characters.indexOf(quote); from >= 0; from = characters.indexOf(quote, from + 1)) {
+            Range range = new Range(from, from + quote.length());
+            if (around.identify(characters, range)) {
+                if (found != null) {
+                    return null;
+                }
+                found = range;
+            }
+        }
+        return found;
     }
 }

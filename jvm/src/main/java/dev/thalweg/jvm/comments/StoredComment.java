@@ -39,6 +39,7 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
                 || (before == null || after == null) && (json.has("before") || json.has("after"))) {
             return null;
         }
+        Surroundings around = Surroundings.read(json.get("around"));
         Handle handle;
         try {
             handle = new Handle(text.value());
@@ -48,7 +49,8 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
         return new StoredComment(key.substring(0, slash),
                 new Comment(key.substring(slash + 1), author, body.value(), time(created),
                         edited instanceof JsonNumber millis ? time(millis) : null),
-                order.value(), new Quotation(handle, quote.value(), before, after));
+                order.value(), new Quotation(handle, quote.value(),
+                        around == null && before != null && after != null ? Surroundings.of(before, after) : around));
     }
 
     /** Returns the resolution that is stored under the id of a thread, or null if the value has another form. */
@@ -75,10 +77,11 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
     }
 
     JsonObject toJson() {
+        Surroundings around = quotation.around();
         return signed(comment.author()).put("body", comment.body())
                 .put("created", JsonValue.of((double) comment.created().toEpochMilli()))
                 .put("order", JsonValue.of(order)).put("text", quotation.text().path()).put("quote", quotation.quote())
-                .putIfPresent("before", quotation.before()).putIfPresent("after", quotation.after()).build();
+                .putIfPresent("around", around == null ? null : around.toJson()).build();
     }
 
     private static @Nullable Author author(@Nullable JsonValue value) {

@@ -11,6 +11,7 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.dds.string.WriteOption;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.InMemoryService;
@@ -119,6 +120,23 @@ class CommentRuleTest {
         assertThat(settled()).isEmpty();
         accepted(page -> move(page, 13, 21));
         assertThat(ada.read(Page::shown)).containsExactly("one tent: [Ada Which?]");
+    }
+
+    @Test
+    void anEditOfTheTextDoesNotPermitRemovingTheAnchorOfOthers() {
+        rejected(page -> {
+            page.body().insertText(1, "Now: ");
+            page.anchors().removeIntervalById(thread);
+        }, "You may not delete a thread that has comments of others");
+    }
+
+    @Test
+    void aReplyOfAnEarlierReleaseIsAccepted() {
+        assertThat(raw(map -> map.set(thread + "/0", StoredComment.signed(BOB).put("body", "Red").put("created", 1)
+                .put("order", 1).put("text", ((JsonObject) Objects.requireNonNull(map.get(thread + "/" + comment)))
+                        .get("text") instanceof JsonString text ? text.value() : "")
+                .put("quote", "the tent").build()))).isEmpty();
+        assertThat(ada.read(Page::shown)).containsExactly("the tent: [Ada Which?, Bob Red]");
     }
 
     @Test

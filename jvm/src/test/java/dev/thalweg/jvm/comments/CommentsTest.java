@@ -6,11 +6,16 @@ import static dev.thalweg.jvm.comments.Page.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.string.Side;
+import dev.thalweg.dds.string.WriteOption;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TypeScriptSchema;
+import dev.thalweg.schema.DocumentType;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +66,66 @@ class CommentsTest {
         bob.edit(page -> page.write("Mend the tent.", "Pack the tent."));
         assertThat(shown()).containsExactly("tent: [Ada Which?]");
         assertThat(first().from()).isEqualTo(43);
+    }
+
+    @Test
+    void aThreadDoesNotMoveToEqualWordsInASimilarLine() {
+        for (String label : List.of("", "Weather: ")) {
+            SharedDocument<Page> days = get(service.client("Ada").open("days" + label.length(), Page.TYPE, page -> {
+                page.write("Friday", label + "sunny", "Saturday", label + "foggy");
+                page.comments().add(page.body(), "sunny", ADA, "Sure?");
+            }));
+            days.edit(page -> {
+                int friday = page.comments().threads().getFirst().from();
+                page.body().removeText(friday, friday + 5);
+                page.body().insertText(friday, "rainy");
+                int saturday = page.body().getLength() - 6;
+                page.body().removeText(saturday, saturday + 5);
+                page.body().insertText(saturday, "sunny");
+            });
+            get(days.synced());
+            assertThat(days.read(Page::shown)).containsExactly("gone sunny: [Ada Sure?]");
+        }
+    }
+
+    @Test
+    void onlyCommentsOfEarlierReleasesHaveTheTextAroundTheirWords() {
+        SharedDocument<SharedMap> stored = get(service.client("Ada").open("page",
+                DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE))));
+        String text = ada.read(page -> page.objects().handle(page.body()).path());
+        stored.edit(map -> map.set("old/first", StoredComment.signed(ADA).put("body", "Which?").put("created", 1)
+                .put("order", 0).put("text", text).put("quote", "tent").put("before", "\nPack the ")
+                .put("after", ".\n").build()));
+        get(stored.synced());
+        assertThat(shown()).containsExactly("tent: [Ada Which?]");
+
+        bob.edit(page -> page.comments().reply("old", BOB, "Red"));
+        bob.edit(page -> page.comments().add(page.body(), "pie", BOB, "Two"));
+        bob.edit(page -> page.comments().delete("old", "first"));
+        assertThat(shown()).containsExactly("tent: [Bob Red]", "pie: [Bob Two]");
+        assertThat(stored.<String>read(map -> map.snapshot().toJson())).contains("Red", "Two")
+                .doesNotContain("Pack", "Buy");
+    }
+
+    @Test
+    void aUserWhoOnlyMovesAnAnchorIsNoAuthor() {
+        ada.edit(page -> page.comments().add(page.body(), "tent", ADA, "Which?"));
+        shown();
+        String id = first().id();
+        bob.edit(page -> {
+            page.body().enable(WriteOption.INTERVAL_STICKINESS);
+            page.anchors().change(id, 6, Side.BEFORE, 13, Side.AFTER);
+        });
+        assertThat(shown()).containsExactly("the tent: [Ada Which?]");
+        assertThat(authors()).containsExactly("Ada");
+        bob.edit(page -> page.comments().add(page.body(), "pie", BOB, "Two"));
+        shown();
+        assertThat(authors()).containsExactly("Bob", "Ada");
+    }
+
+    private List<String> authors() {
+        return get(service.client("Ada").history("page")).periods().getFirst().users().stream().map(Author::id)
+                .toList();
     }
 
     @Test
