@@ -37,7 +37,7 @@ public final class Authors {
     }
 
     static boolean isEdit(SequencedMessage message) {
-        return message.type() == MessageType.OP && message.clientId() != null;
+        return message.type() == MessageType.OP && message.clientId() != null && !AnchorMoves.only(message);
     }
 
     /** Learns the client of a message if it is a join. */
