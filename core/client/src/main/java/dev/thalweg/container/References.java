@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -120,7 +122,14 @@ final class References {
 
     private void search() {
         while (!unread.isEmpty() && !unreached.isEmpty()) {
-            read(SummaryWriter.changed(unread.remove()));
+            Channel channel = unread.remove();
+            if (channel.object() instanceof SharedMap map) {
+                // A comment names its text by a path, but must not keep it.
+                map.forEach((key, value) -> mentions(
+                        key + " " + StoredComments.without(key, value, List.of("text")).toJson(), this::found));
+            } else {
+                read(SummaryWriter.changed(channel));
+            }
         }
     }
 

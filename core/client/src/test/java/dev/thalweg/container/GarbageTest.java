@@ -11,6 +11,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
@@ -81,6 +82,22 @@ class GarbageTest {
         String text = Objects.requireNonNull(folder).text(GarbageState.BLOB);
         assertThat(GarbageState.read(text, replica.sequenceNumber() + 1).since()).as("in a later summary").isEmpty();
         return GarbageState.read(text, replica.sequenceNumber());
+    }
+
+    @Test
+    void aCommentKeepsWhatItsBodyMentionsButNotItsText() {
+        Handle text = ada.handle(ada.create(SharedMap.TYPE));
+        Handle image = upload(1);
+        root.set("card", text.toJson());
+        root.set("thread/comment", JsonObject.builder().put("author", "ada").put("name", "Ada")
+                .put("body", "See " + image.path()).put("created", 1).put("order", 0).put("text", text.path())
+                .put("quote", "Pegs").build());
+        root.delete("card");
+        collect(1000);
+        assertThat(exists(text)).isTrue();
+        collect(1100);
+        assertThat(exists(text)).isFalse();
+        assertThat(exists(image)).isTrue();
     }
 
     @Test
