@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.server.ReplicaService.Writer;
 import dev.thalweg.server.session.internal.BatchCheck;
-import dev.thalweg.server.session.internal.BatchCheck.Decision;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.storage.DocumentKey;
@@ -226,7 +226,7 @@ class ReplicaTest {
             return Decision.ACCEPT;
         });
         service.writer(service.server.create(), "ada").accepted("anything");
-        assertThat(reasons).singleElement().asString().startsWith("null ").contains(".metadata");
+        assertThat(reasons).singleElement().asString().startsWith("null Defer").contains(".metadata");
     }
 
     /* The large document is stopped in the middle of its work again and again, so no time has to be measured. */

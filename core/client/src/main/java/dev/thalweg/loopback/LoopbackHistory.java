@@ -8,6 +8,7 @@ import dev.thalweg.history.internal.HistorySource;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
 import dev.thalweg.history.internal.Replaying;
+import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The history of a document in memory. Nothing of it is deleted, so a named version needs no summary. */
 final class LoopbackHistory implements HistorySource<RuntimeException> {
-    private static final int MAX_NAME = 200;
-
     private final LoopbackService service;
     private final LoopbackDocument document;
     /* The latest point first. */
@@ -108,12 +107,8 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
         return null;
     }
 
-    private static String name(JsonObject arguments) throws ProtocolException {
-        String name = arguments.string("name");
-        if (name.isEmpty() || name.length() > MAX_NAME) {
-            throw new ProtocolException("name must have 1 to " + MAX_NAME + " characters, has " + name.length());
-        }
-        return name;
+    private static String name(JsonObject arguments) throws ProtocolException, HistoryException {
+        return VersionName.require(arguments.string("name"));
     }
 
     private int indexOf(JsonObject arguments) throws ProtocolException, HistoryException {

@@ -2,6 +2,7 @@ package dev.thalweg.loopback;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.internal.BatchAssembler;
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -13,7 +14,6 @@ import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.schema.DataTypes;
@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules of the service, and the replicas on which they check edits. */
 final class LoopbackRules implements LoopbackChecks {
-    private static final double RETRY_SECONDS = 1;
-
     private final ChannelTypes types = ChannelTypes.of(DataTypes.all().toArray(new ChannelType<?>[0]));
     private final Map<String, Replica> replicas = new HashMap<>();
     private Rules rules = Rules.NONE;
@@ -111,22 +109,22 @@ final class LoopbackRules implements LoopbackChecks {
 
     private @Nullable Nack check(Rules own, LoopbackDocument document, List<SequencedMessage> messages,
             JsonObject user) {
-        int number = messages.get(0).clientSequenceNumber();
+        Replica.Batch batch = null;
+        Decision decision;
         try {
-            Replica.Batch batch = replica(document).prepare(messages);
-            String reason = own.check(batch, user);
-            Replica.Problem problem = batch.problem();
-            // A correct client can cause these two by reconnecting, so it must not withdraw the batch.
-            if (problem != null && (problem.kind() == Replica.Problem.Kind.FOREIGN
-                    || problem.kind() == Replica.Problem.Kind.DUPLICATE)) {
-                return Rejections.tryAgain(problem.reason(), RETRY_SECONDS);
+            batch = replica(document).prepare(messages);
+            decision = Decision.of(batch.problem());
+            if (decision instanceof Decision.Accept) {
+                String reason = own.check(batch, user);
+                decision = (reason == null ? Decision.ACCEPT : new Decision.Reject(reason)).conclude(batch);
             }
-            return reason == null ? null : Rejections.rejected(reason, number);
         } catch (ProtocolException e) {
-            return Rejections.rejected("the document cannot be checked: " + e.getMessage(), number);
+            decision = Decision.unreadable(e.getMessage());
         } catch (RuntimeException | Error e) {
-            return Rejections.tryAgain("The edit could not be checked: " + e, RETRY_SECONDS);
+            // There is no log for the exception, and the author of the edit is the rule's developer.
+            decision = Decision.failed(batch, "The edit could not be checked: " + e);
         }
+        return decision.nack(messages.get(messages.size() - 1).clientSequenceNumber());
     }
 
     private Replica replica(LoopbackDocument document) throws ProtocolException {

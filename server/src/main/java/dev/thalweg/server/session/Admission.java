@@ -1,15 +1,14 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
-import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck;
-import dev.thalweg.server.session.internal.BatchCheck.Decision;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -17,6 +16,7 @@ import dev.thalweg.server.storage.StoreException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +46,6 @@ final class Admission {
     record Late(Call call, TimeoutException where) {}
 
     private static final int RETRY_SECONDS = 1;
-    private static final int FOREIGN_RETRY_SECONDS = 5;
-    private static final int MAX_REASON = 500;
     /* The number of threads that the late checks of one user can occupy. */
     private static final int MAX_LATE = 2;
     /* Checks get their time once more for this many operations or characters, because they apply the batch. */
@@ -78,65 +76,59 @@ final class Admission {
      * Decides on a batch. If it is accepted, the replica contains it or still has to follow it.
      *
      * @param unwritten the messages between the log and the batch
-     * @return null if it is accepted
      * @throws GivenUp if another thread has continued the round meanwhile
      */
-    @Nullable
-    Nack decide(Member member, TokenClaims claims, List<SequencedMessage> messages, List<LoggedMessage> unwritten) {
+    Decision decide(Member member, TokenClaims claims, List<SequencedMessage> messages, List<LoggedMessage> unwritten) {
         String user = Credential.user(member.client().user());
-        Nack blocked = blocked(user);
+        Decision blocked = blocked(user);
         if (blocked != null) {
             return blocked;
         }
-        int number = messages.getLast().clientSequenceNumber();
         Replica.Batch edit = null;
-        Nack nack;
+        Decision decision;
         try {
-            String unreadable = null;
+            Decision unreadable = null;
             if (messages.getFirst().type() != MessageType.SUMMARIZE || messages.size() > 1) {
                 Replica state = replica.get(unwritten);
-                unreadable = replica.unreadable();
                 try {
                     edit = state == null ? null : state.prepare(messages);
+                    unreadable = state == null ? Decision.unreadable(String.valueOf(replica.unreadable())) : null;
                 } catch (Replica.TooLarge e) {
-                    unreadable = Submission.TOO_LARGE + e.getMessage();
+                    unreadable = Decision.tooLarge(e);
                 }
             }
-            nack = judge(new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable),
-                    user, number);
+            decision = judge(
+                    new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable), user);
         } catch (GivenUp e) {
             throw e;
         } catch (StoreException e) {
             context.monitor().failed(key, "cannot load the replica of " + key, e);
-            return defer("The document cannot be read at the moment", RETRY_SECONDS);
+            return new Decision.Defer("The document cannot be read at the moment", RETRY_SECONDS);
         } catch (Throwable e) {
             if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
                 throw fatal;
             }
-            // A check may have failed only because it has applied a batch that is malformed.
-            nack = edit == null ? null : refusal(edit.problem(), number);
-            if (nack == null) {
+            decision = Decision.failed(edit, "The edit could not be checked");
+            if (edit == null || Decision.of(edit.problem()) instanceof Decision.Accept) {
                 context.monitor().failed(key, "cannot check an edit of " + key + "; its author will try again", e);
-                nack = defer("The edit could not be checked", RETRY_SECONDS);
             }
         }
-        if (nack != null && edit != null && edit.applied()) {
+        if (!(decision instanceof Decision.Accept) && edit != null && edit.applied()) {
             replica.discard();
             charge(user, replica.loadNanos());
         }
-        return nack;
+        return decision;
     }
 
-    /** Defers a batch. */
-    Nack defer(String reason, double seconds) {
-        context.monitor().deferred(key, reason);
-        return Rejections.tryAgain(reason, seconds);
-    }
-
-    /** Rejects a batch that has a message with a client sequence number. */
-    Nack reject(String reason, int number) {
-        context.monitor().rejected(key, reason);
-        return Rejections.rejected(reason, number);
+    /** Counts the refusal of a batch that has a message with a client sequence number, and returns its nack. */
+    Nack refuse(Decision decision, int number) {
+        switch (decision) {
+            case Decision.Reject reject -> context.monitor().rejected(key, reject.reason());
+            case Decision.Duplicate duplicate -> context.monitor().rejected(key, duplicate.reason());
+            case Decision.Defer defer -> context.monitor().deferred(key, defer.reason());
+            case Decision.Accept accept -> throw new IllegalArgumentException("the batch is accepted");
+        }
+        return Objects.requireNonNull(decision.nack(number));
     }
 
     /** Takes the round from a check that is late, and returns that call, or else null. Called on any thread. */
@@ -155,32 +147,22 @@ final class Admission {
         return new Late(call, where);
     }
 
-    /** Returns the nack for the batch of a call that was given up. Called by the thread that continues the round. */
-    Nack givenUp(Late given) {
+    /** Decides on the batch of a call that was given up. Called by the thread that continues the round. */
+    Decision givenUp(Late given) {
         context.monitor().failed(key, "a check of an edit of " + key + " is too slow; its author will try again",
                 given.where());
         replica.discard();
         charge(given.call().user(), given.call().allowedNanos() + replica.loadNanos());
-        return defer("The edit could not be checked within " + checkMillis + " ms", RETRY_SECONDS);
+        return new Decision.Defer("The edit could not be checked within " + checkMillis + " ms", RETRY_SECONDS);
     }
 
-    private @Nullable Nack judge(Submission submission, String user, int number) throws Exception {
+    private Decision judge(Submission submission, String user) throws Exception {
         Replica.Batch edit = submission.edit();
-        Replica.Problem problem = edit == null ? null : edit.problem();
-        Decision decision = problem != null && problem.refuses() || context.replicas().checks().isEmpty()
-                ? Decision.ACCEPT
-                : ask(submission, user);
-        if (edit != null) {
-            Nack refusal = refusal(decision instanceof Decision.Accept ? edit.apply() : edit.problem(), number);
-            if (refusal != null) {
-                return refusal;
-            }
+        if (edit == null) {
+            return ask(submission, user);
         }
-        return switch (decision) {
-            case Decision.Accept accept -> null;
-            case Decision.Reject reject -> reject(reject.reason(), number);
-            case Decision.Defer defer -> defer(defer.reason(), defer.seconds());
-        };
+        Decision known = Decision.of(edit.problem());
+        return known instanceof Decision.Accept ? ask(submission, user).conclude(edit) : known;
     }
 
     private Decision ask(Submission submission, String user) throws Exception {
@@ -222,36 +204,16 @@ final class Admission {
                 + (submission.edit() == null ? 0 : submission.edit().operations().size() / LARGE_OPERATIONS);
     }
 
-    private @Nullable Nack refusal(Replica.@Nullable Problem problem, int number) {
-        if (problem == null) {
-            return null;
-        }
-        // It can quote any part of the batch.
-        String reason = problem.reason().length() <= MAX_REASON ? problem.reason()
-                : problem.reason().substring(0, MAX_REASON) + "…";
-        return switch (problem.kind()) {
-            case UNKNOWN -> null;
-            // A correct client can cause these two by reconnecting, so it must not withdraw the batch.
-            case FOREIGN -> defer(reason, FOREIGN_RETRY_SECONDS);
-            case DUPLICATE -> {
-                context.monitor().rejected(key, reason);
-                yield new Nack(-1, 409, Nack.Type.BAD_REQUEST, reason, 0, null);
-            }
-            case REMOVED -> reject(reason, number);
-            case MALFORMED -> reject("The edit is malformed: " + reason, number);
-        };
-    }
-
-    private @Nullable Nack blocked(String user) {
+    private @Nullable Decision blocked(String user) {
         synchronized (this) {
             if (!late.isEmpty() && late.getOrDefault(user, 0) >= MAX_LATE) {
-                return defer("Earlier edits of this user are still being checked", RETRY_SECONDS);
+                return new Decision.Defer("Earlier edits of this user are still being checked", RETRY_SECONDS);
             }
         }
         Long paidAt = debts.isEmpty() ? null : debts.get(user);
         long wait = paidAt == null ? 0 : paidAt - System.nanoTime() - MINUTE;
         return wait <= 0 ? null
-                : defer("Refused edits of this user have taken more than the limit of "
+                : new Decision.Defer("Refused edits of this user have taken more than the limit of "
                         + context.replicas().limits().get(Limit.REFUSAL_TIME) + " ms per minute",
                         Math.ceil(wait / 1e9));
     }

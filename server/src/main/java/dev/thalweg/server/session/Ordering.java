@@ -1,6 +1,7 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.container.internal.BatchAssembler;
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +40,11 @@ import org.jspecify.annotations.Nullable;
  * sequences their messages, applies them to the replica, and submits them as one write. The next round begins when that
  * has completed. So all messages of a round share one disk sync, the sequencer and the replica are ahead of the log by at
  * most one round, and at the beginning of a round they equal the log. Only rounds touch them.
+ *
+ * A check can block its thread forever, so a second thread can take over a round. A timer on the loop asks Admission
+ * whether a check is late. If it is, the loop reads `undecided` and starts another thread, which takes back the sequence
+ * numbers of that batch, defers it, and writes the round. When the late check returns, Admission ends its thread with
+ * GivenUp, before that has touched anything. Admission's monitor makes the first thread's writes visible to the loop.
  */
 final class Ordering {
     /** A refused batch. */
@@ -118,24 +123,23 @@ final class Ordering {
     private static final class Sender {
         final Member member;
         final TokenClaims claims;
-        final BatchAssembler incomplete = new BatchAssembler();
-        long heardNanos;
+        final IncompleteBatch incomplete;
         /* Set when a batch was refused. The client knows that this holds for all later messages, too. */
         boolean ignored;
 
-        Sender(Member member, TokenClaims claims) {
+        Sender(Member member, TokenClaims claims, IncompleteBatch incomplete) {
             this.member = member;
             this.claims = claims;
+            this.incomplete = incomplete;
         }
     }
 
     /** The batch that is being decided on, and how to take back its sequence numbers. */
-    private record Undecided(Round round, Sender sender, Runnable undo) {}
+    private record Undecided(Round round, Sender sender, int clientSequenceNumber, Runnable undo) {}
 
     /* A round ends after about this many characters or steps, so that its first messages do not wait for long. */
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final int MAX_STEPS = 4096;
-    private static final int RETRY_SECONDS = 5;
 
     private final SessionContext context;
     private final DocumentKey key;
@@ -150,10 +154,12 @@ final class Ordering {
     private final Admission admission;
     private final DocumentLock lock;
     private final Map<String, Sender> senders = new HashMap<>();
-    private @Nullable Undecided undecided;
     private int sinceCheckpoint;
     /* Null until this session has accepted one. */
     private @Nullable String latestSummary;
+
+    // Written by rounds, and read on the loop when a check is late.
+    private @Nullable Undecided undecided;
 
     // Used on the loop.
     private boolean starting;
@@ -182,7 +188,7 @@ final class Ordering {
     /** Adds a connection in write mode to the quorum. */
     void join(Member member, TokenClaims claims) {
         add(round -> {
-            senders.put(member.clientId(), new Sender(member, claims));
+            senders.put(member.clientId(), new Sender(member, claims, new IncompleteBatch(context.replicas())));
             round.append(sequencer.join(member.clientId(), member.client(), round.now));
         });
     }
@@ -196,7 +202,7 @@ final class Ordering {
         add(round -> {
             Sender sender = senders.remove(clientId);
             if (sender != null) {
-                dropIncomplete(sender);
+                sender.incomplete.drop();
             }
             round.checkpoint |= last;
             round.append(sequencer.leave(clientId, round.now));
@@ -249,7 +255,7 @@ final class Ordering {
             return;
         }
         replica.discard();
-        senders.values().forEach(this::dropIncomplete);
+        senders.values().forEach(sender -> sender.incomplete.drop());
         done.run();
     }
 
@@ -305,7 +311,7 @@ final class Ordering {
     }
 
     private void watchChecks() {
-        if (checkTimer != null || context.replicas().checks().isEmpty()) {
+        if (checkTimer != null) {
             return;
         }
         checkTimer = loop.after(Math.max(1, context.replicas().limits().getInt(Limit.CHECK_TIME) / 4), () -> {
@@ -315,7 +321,7 @@ final class Ordering {
             if (call != null && batch != null) {
                 context.replicas().threads().execute(() -> onThread(batch.round(), () -> {
                     batch.undo().run();
-                    refuse(batch.round(), batch.sender(), admission.givenUp(call));
+                    refuse(batch.round(), batch.sender(), admission.givenUp(call), batch.clientSequenceNumber());
                 }));
             }
             if (running) {
@@ -388,41 +394,22 @@ final class Ordering {
                         Nack.badRequest("Nonexistent client", sequencer.minimumSequenceNumber(), message)));
                 return;
             }
-            List<DocumentMessage> complete = sender.ignored ? null : assemble(round, sender, message, received);
-            if (complete != null && !sequence(round, sender, complete, received)) {
+            if (sender.ignored) {
                 return;
+            }
+            switch (sender.incomplete.add(message, received, () -> unreadable(round))) {
+                case IncompleteBatch.Result.Complete batch -> {
+                    if (!sequence(round, sender, batch.messages(), received)) {
+                        return;
+                    }
+                }
+                case IncompleteBatch.Result.Held held -> round.holding = true;
+                case IncompleteBatch.Result.Refused refused ->
+                        refuse(round, sender, refused.decision(), message.clientSequenceNumber());
             }
         }
     }
 
-    private @Nullable List<DocumentMessage> assemble(Round round, Sender sender, DocumentMessage message,
-            long received) {
-        long before = sender.incomplete.characters();
-        List<DocumentMessage> complete = sender.incomplete.add(message);
-        if (before == 0 && (complete != null || unreadable(round))) {
-            return complete == null ? sender.incomplete.clear() : complete;
-        }
-        long own = sender.incomplete.characters();
-        long others = context.replicas().incomplete(own - before) - own;
-        long limit = context.replicas().limits().get(Limit.MAX_BATCH);
-        long size = before + BatchAssembler.characters(message);
-        sender.heardNanos = received;
-        if (size > limit) {
-            refuse(round, sender, admission.reject("The batch has more than " + size + " characters, the limit is "
-                    + limit, message.clientSequenceNumber()));
-            return null;
-        }
-        // One batch alone may exceed this limit. Otherwise it could never be accepted.
-        if (complete == null && others > 0
-                && own + others > context.replicas().limits().get(Limit.BATCH_MEMORY)) {
-            refuse(round, sender, admission.defer("Too many large edits are being received", RETRY_SECONDS));
-            return null;
-        }
-        round.holding |= complete == null;
-        return complete;
-    }
-
-    /* Messages of a document in another format may use the marks of batches in another way, so they do not wait. */
     private static boolean unreadable(Round round) {
         try {
             return round.replica() == null;
@@ -433,16 +420,12 @@ final class Ordering {
     }
 
     private void expire(Round round) {
-        long limit = context.replicas().limits().getInt(Limit.BATCH_IDLE_TIME);
         for (Sender sender : senders.values()) {
-            if (sender.incomplete.characters() == 0) {
-                continue;
+            Decision overdue = sender.incomplete.overdue();
+            if (overdue != null) {
+                refuse(round, sender, overdue, -1);
             }
-            if (System.nanoTime() - sender.heardNanos < TimeUnit.MILLISECONDS.toNanos(limit)) {
-                round.holding = true;
-            } else {
-                refuse(round, sender, admission.defer("The rest of a batch did not arrive within " + limit + " ms", 1));
-            }
+            round.holding |= !sender.incomplete.isEmpty();
         }
     }
 
@@ -465,12 +448,13 @@ final class Ordering {
             }
         }
         if (messages.size() > 1 || !messages.isEmpty() && messages.getFirst().type() != MessageType.NOOP) {
-            undecided = new Undecided(round, sender, undo);
-            Nack nack = lock.isLocked() ? admission.defer("The document is locked", 1)
+            int number = messages.getLast().clientSequenceNumber();
+            undecided = new Undecided(round, sender, number, undo);
+            Decision decision = lock.isLocked() ? new Decision.Defer("The document is locked", 1)
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
-            if (nack != null) {
+            if (!(decision instanceof Decision.Accept)) {
                 undo.run();
-                refuse(round, sender, nack);
+                refuse(round, sender, decision, number);
                 return false;
             }
         }
@@ -485,17 +469,12 @@ final class Ordering {
         return true;
     }
 
-    private void refuse(Round round, Sender sender, Nack nack) {
+    private void refuse(Round round, Sender sender, Decision decision, int clientSequenceNumber) {
         sender.ignored = true;
-        dropIncomplete(sender);
-        round.refusals.add(new Refusal(sender.member, nack));
+        sender.incomplete.drop();
+        round.refusals.add(new Refusal(sender.member, admission.refuse(decision, clientSequenceNumber)));
         // The nack does not wait until a later step has loaded the replica again.
         round.ended = true;
-    }
-
-    private void dropIncomplete(Sender sender) {
-        context.replicas().incomplete(-sender.incomplete.characters());
-        sender.incomplete.clear();
     }
 
     /** A task while it runs. */

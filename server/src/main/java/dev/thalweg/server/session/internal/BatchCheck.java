@@ -1,5 +1,6 @@
 package dev.thalweg.server.session.internal;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.SequencedMessage;
@@ -25,28 +26,11 @@ public interface BatchCheck {
      * @param messages   as they are stored if all checks accept them
      * @param edit       the decoded batch, which an earlier check may have applied. A refusal after it was applied costs a
      *                   reload of the replica. Null for a summarize message, and if the service cannot read the batch
-     * @param unreadable why the service cannot read the document or the batch, or null if it can
+     * @param unreadable if the service cannot read the document or the batch, the decision of a check that needs the
+     *                   edit; otherwise null
      */
     record Submission(DocumentKey document, String clientId, Client client, TokenClaims claims,
-            List<SequencedMessage> messages, Replica.@Nullable Batch edit, @Nullable String unreadable) {
-        /** The start of {@link #unreadable} if the batch is the cause, and not the document. */
-        public static final String TOO_LARGE = "The edit is too large to be checked: ";
-    }
-
-    /** What happens to a batch. Unless it is accepted, no later message of the same connection is sequenced. */
-    sealed interface Decision {
-        /** The batch is stored, unless it is malformed or another check decides otherwise. */
-        Decision ACCEPT = new Accept();
-
-        /** See {@link #ACCEPT}. */
-        record Accept() implements Decision {}
-
-        /** The author withdraws the batch and gets the reason. */
-        record Reject(String reason) implements Decision {}
-
-        /** The author keeps the batch, and sends it again after some seconds. */
-        record Defer(String reason, double seconds) implements Decision {}
-    }
+            List<SequencedMessage> messages, Replica.@Nullable Batch edit, @Nullable Decision unreadable) {}
 
     /** Decides on a batch. The replica must not be used after the call. */
     Decision check(Submission submission) throws Exception;

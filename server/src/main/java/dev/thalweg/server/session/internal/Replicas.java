@@ -6,6 +6,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
@@ -40,7 +41,8 @@ public final class Replicas {
     private final ResourceLimits limits;
     private final Executor threads;
     private final long memory;
-    private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(new PartCheck()));
+    private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
+            .check(batch.client().scopes(), batch.messages(), batch.edit(), batch.unreadable())));
     private final SummaryControl summaries = new SummaryControl();
     private final CollectionControl collection;
     private final AtomicLong incomplete = new AtomicLong();

@@ -1,5 +1,6 @@
 package dev.thalweg.server.session.internal;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Applies the application's rules to batches and to new documents. Thread-safe. */
 public final class RuleCheck implements BatchCheck {
     private static final int RETRY_SECONDS = 1;
-    private static final int UNREADABLE_RETRY_SECONDS = 30;
     /* The number of threads that checks of new documents can occupy, including those that were given up. */
     private static final int MAX_CREATING = 64;
     /* The check of a new document also loads it and lists its whole content. */
@@ -60,14 +60,9 @@ public final class RuleCheck implements BatchCheck {
     public Decision check(Submission submission) {
         Rules own = rules.of(submission.document().documentId());
         Replica.Batch edit = submission.edit();
-        String unreadable = submission.unreadable();
-        if (own.isEmpty() || edit == null && unreadable == null) {
-            return Decision.ACCEPT;
-        }
-        if (edit == null) {
-            // If the document is the problem, the author must keep the edit until an operator has solved it.
-            return unreadable != null && unreadable.startsWith(Submission.TOO_LARGE) ? new Decision.Reject(unreadable)
-                    : new Decision.Defer("The document cannot be checked: " + unreadable, UNREADABLE_RETRY_SECONDS);
+        Decision unreadable = submission.unreadable();
+        if (own.isEmpty() || edit == null) {
+            return own.isEmpty() || unreadable == null ? Decision.ACCEPT : unreadable;
         }
         String reason = own.check(edit, submission.client().user());
         return reason == null ? Decision.ACCEPT : new Decision.Reject(reason);

@@ -1,12 +1,12 @@
 package dev.thalweg.server.http.internal.rest;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
-import dev.thalweg.server.session.internal.BatchCheck.Decision;
 import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -112,6 +112,7 @@ public final class DocumentStorage {
                 case Decision.Accept accept -> {}
                 case Decision.Reject reject -> throw new Refusal(Rules.REJECTED_DOCUMENT, reject.reason());
                 case Decision.Defer defer -> throw new Refusal(503, defer.reason(), (int) defer.seconds());
+                case Decision.Duplicate duplicate -> throw new Refusal(409, duplicate.reason());
             }
         }
         try {

@@ -1,6 +1,7 @@
 package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.history.internal.HistoryException;
+import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
@@ -24,7 +25,6 @@ import java.util.Set;
 final class VersionNames {
     /* Each change writes the whole list. */
     private static final int MAX_VERSIONS = 1000;
-    private static final int MAX_NAME = 200;
     /* Each repetition means that another change has succeeded. */
     private static final int ATTEMPTS = 100;
 
@@ -56,7 +56,7 @@ final class VersionNames {
     /** Saves a version, or returns the one that has this name and sequence number, so that a request can be repeated. */
     NamedVersion save(String name, int sequenceNumber, JsonObject user, Bases bases)
             throws Refusal, HistoryException, ProtocolException, StoreException {
-        check(name);
+        VersionName.require(name);
         while (true) {
             NamedVersions before = read();
             for (NamedVersion version : before.at(sequenceNumber)) {
@@ -102,8 +102,8 @@ final class VersionNames {
     }
 
     /** Gives a version another name. */
-    NamedVersion rename(String id, String name) throws Refusal, ProtocolException, StoreException {
-        check(name);
+    NamedVersion rename(String id, String name) throws Refusal, HistoryException, ProtocolException, StoreException {
+        VersionName.require(name);
         while (true) {
             NamedVersions before = read();
             NamedVersion renamed = existing(before, id).named(name);
@@ -134,15 +134,6 @@ final class VersionNames {
             throw new Refusal(404, "No such named version: " + id);
         }
         return version;
-    }
-
-    private void check(String name) throws Refusal {
-        if (name.length() > MAX_NAME) {
-            throw new Refusal(400, "The name has " + name.length() + " characters, the limit is " + MAX_NAME);
-        }
-        if (name.isBlank()) {
-            throw new Refusal(400, "The name of a version must not be blank");
-        }
     }
 
     /* Returns false if another change was faster. */

@@ -1,35 +1,42 @@
-package dev.thalweg.server.session.internal;
+package dev.thalweg.rules.internal;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.WriteScopes;
-import dev.thalweg.rules.internal.BatchChanges;
-import dev.thalweg.rules.internal.ChangeRecorder;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Rejects the batches of a token that is limited to parts, unless they are known to change only these parts. */
-final class PartCheck implements BatchCheck {
+public final class PartLimits {
     /* Edits of structures, and what they refer to. The other operations concern the whole document. */
     private static final Set<String> OPERATIONS = Set.of("component", "attach", "blobAttach", "idAllocation");
-    private static final int UNREADABLE_RETRY_SECONDS = 30;
 
-    @Override
-    public Decision check(Submission submission) {
-        List<String> scopes = submission.client().scopes();
+    private PartLimits() {}
+
+    /**
+     * Decides on a batch, and may apply it.
+     *
+     * @param scopes     those that its author was granted
+     * @param edit       null if it has no operations or cannot be read
+     * @param unreadable the decision if it cannot be read, otherwise null
+     */
+    public static Decision check(List<String> scopes, List<SequencedMessage> messages, Replica.@Nullable Batch edit,
+            @Nullable Decision unreadable) {
         if (Scopes.contain(scopes, Scopes.WRITE)) {
             return Decision.ACCEPT;
         }
-        if (submission.messages().stream().anyMatch(message -> message.type() != MessageType.OP)) {
-            return needsAll("send proposals or summaries");
+        for (SequencedMessage message : messages) {
+            if (message.type() != MessageType.OP) {
+                return needsAll("send proposals or summaries");
+            }
         }
-        Replica.Batch edit = submission.edit();
         if (edit == null) {
-            // If the document is the problem, the author must keep the edit until an operator has solved it.
-            String reason = String.valueOf(submission.unreadable());
-            return reason.startsWith(Submission.TOO_LARGE) ? new Decision.Reject(reason)
-                    : new Decision.Defer("The document cannot be checked: " + reason, UNREADABLE_RETRY_SECONDS);
+            return Objects.requireNonNull(unreadable);
         }
         for (Replica.Operation operation : edit.operations()) {
             if (!OPERATIONS.contains(operation.type())) {
