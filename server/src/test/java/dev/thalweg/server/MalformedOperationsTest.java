@@ -50,6 +50,10 @@ class MalformedOperationsTest {
     static List<String> malformed() {
         return List.of("no JSON", "[]", "{}", edit(MAP, "7"), edit(MAP, "{\"type\":\"set\"}"),
                 edit(MAP, "{\"type\":\"shuffle\"}"),
+                // The messages of decoders quote these words.
+                edit(MAP, "{\"type\":\"sort has version 2\"}"), edit("unknown runtime operation", "{}"),
+                edit(MAP, "{\"type\":\"set\",\"key\":\"k\",\"value\":{\"type\":\"SharedLater\"}}"),
+                edit(DIRECTORY, "{\"type\":\"compression must be\",\"path\":\"/\"}"),
                 edit(COUNTER, "{\"type\":\"increment\",\"incrementAmount\":\"x\"}"),
                 edit(TEXT, "{\"type\":0,\"pos1\":99,\"seg\":\"beyond the end\"}"), edit(TREE, "{}"),
                 edit(TREE, "{\"version\":3,\"originatorId\":\"" + SESSION + "\",\"revision\":5,\"changeset\":[]}"),

@@ -14,6 +14,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayDeque;
@@ -37,7 +38,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     private final String prefix;
     private final @Nullable RepeatingKernel repeating;
     private @Nullable ArrayDeque<Sent> sent;
-    private @Nullable String quarantine;
+    private @Nullable ProtocolException quarantine;
     private boolean withStore;
     private int attachedAt;
     private int changedAt;
@@ -105,7 +106,12 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     /** Returns why the channel is quarantined, or null if it is not. */
     @Nullable
     String quarantine() {
-        return quarantine;
+        return quarantine == null ? null : quarantine.getMessage();
+    }
+
+    /** Returns whether the channel is quarantined because of data that no correct program writes. */
+    boolean damaged() {
+        return quarantine != null && quarantine.fault() == Fault.MALFORMED;
     }
 
     /** Returns the sequence number of the last message that changed the channel. */
@@ -222,15 +228,19 @@ final class Channel implements ChannelHost, PendingOp.Owner {
 
     /** Closes the channel because its creation was rolled back. */
     void creationRolledBack() {
-        quarantine = "its creation was rolled back";
-        close(quarantine);
+        quarantine = new ProtocolException("its creation was rolled back");
+        close(quarantine.getMessage());
     }
 
     /** Stops applying operations to the channel. The rest of the document is not affected. */
-    void quarantine(int sequenceNumber, String reason) {
+    void quarantine(int sequenceNumber, ProtocolException cause) {
         if (quarantine == null) {
-            quarantine = reason;
+            quarantine = cause;
+            String reason = cause.getMessage();
             close(reason);
+            if (container.inbound.interceptor != null) {
+                container.inbound.interceptor.quarantined(cause.in(path()));
+            }
             container.events.tell(new ContainerEvent.ChannelQuarantined(dataStoreId, id, sequenceNumber, reason));
         }
     }
@@ -361,7 +371,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
             DeepContents.require(contents, object);
             object.driver().process(contents, context, own);
         } catch (ProtocolException e) {
-            quarantine(context.sequenceNumber(), e.getMessage());
+            quarantine(context.sequenceNumber(), e);
         } catch (Throwable e) {
             container.events.failed(e);
         }
@@ -375,7 +385,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
                 container.submissions.refuse(UnsentEdit.of(edit, refusal));
             }
         } catch (RuntimeException e) {
-            quarantine(container.sequenceNumber(), "an edit cannot be resubmitted: " + e);
+            quarantine(container.sequenceNumber(), new ProtocolException("an edit cannot be resubmitted: " + e));
         }
     }
 

@@ -98,10 +98,9 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
     @Override
     public @Nullable String damage() {
-        for (Map.Entry<String, String> channel : container.quarantined().entrySet()) {
-            if (container.parts.metadata.unknownFeature() == null
-                    && ReplicaChecks.problemOf(channel.getValue()).refuses()) {
-                return channel.getKey() + ": " + channel.getValue();
+        for (Channel channel : container.stores.channels()) {
+            if (channel.damaged() && container.parts.metadata.unknownFeature() == null) {
+                return channel.path() + ": " + channel.quarantine();
             }
         }
         return null;
@@ -178,12 +177,22 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             container.inbound.apply(envelope, context);
         } catch (RuntimeException e) {
             // It would fail in every client, and again each time that it is sent.
-            note(checks.judge("an operation cannot be applied: " + e));
+            note(checks.thrown(e));
         }
         note(checks.after(operation));
         for (Observer observer : observers) {
             observer.after(operation);
         }
+    }
+
+    @Override
+    public void ignored(ProtocolException cause) {
+        note(checks.unreadable(cause));
+    }
+
+    @Override
+    public void quarantined(ProtocolException cause) {
+        note(checks.judge(cause.fault(), cause.getMessage()));
     }
 
     private void process(SequencedMessage message) {
@@ -222,6 +231,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private final List<Operation> operations = new ArrayList<>(1);
         private long size;
         private @Nullable Problem problem;
+        private @Nullable ProtocolException undecodable;
         private boolean applied;
 
         Prepared(List<SequencedMessage> messages) {
@@ -264,7 +274,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     }
                     case MessageDecoder.Content.Undecodable packed -> {
                         marks = packed.marks();
-                        problem = worse(problem, ReplicaChecks.problemOf(packed.reason()));
+                        undecodable = packed.cause();
+                        problem = worse(problem, ReplicaChecks.problemOf(undecodable.fault(), undecodable.getMessage()));
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }
@@ -278,9 +289,9 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
         private MessageDecoder.Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks)
                 throws ProtocolException {
-            if (problem != null && problem.kind() == Kind.UNKNOWN) {
+            if (undecodable != null) {
                 // Without grouping, the first message of a compressed batch has the contents of all.
-                return new MessageDecoder.Content.Undecodable(MessageDecoder.marks(message), problem.reason());
+                return new MessageDecoder.Content.Undecodable(MessageDecoder.marks(message), undecodable);
             }
             return MessageDecoder.decode(message, clientId, chunks,
                     unpacked -> size = require(size + MemoryEstimate.of(unpacked)));

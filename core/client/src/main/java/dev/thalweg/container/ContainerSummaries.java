@@ -19,6 +19,7 @@ final class ContainerSummaries implements ReplicaSummaries {
     private static final String TYPE = "type";
     private static final String VALUE = "value";
     private static final String QUARANTINE = "quarantine";
+    private static final String DAMAGED = "damaged";
 
     private final Container container;
     private final SummaryBase loaded;
@@ -111,7 +112,7 @@ final class ContainerSummaries implements ReplicaSummaries {
                 return null;
             }
             if (name.startsWith("/") && found.get(QUARANTINE) instanceof JsonString reason) {
-                return ReplicaChecks.problemOf(reason.value()).refuses() ? "cannot be read: " + reason.value() : null;
+                return found.has(DAMAGED) ? "cannot be read: " + reason.value() : null;
             }
         }
         return expected.equals(actual) ? null : "differs from the result of the operations";
@@ -144,6 +145,7 @@ final class ContainerSummaries implements ReplicaSummaries {
         SharedObject<?, ?> object = channel.object();
         return JsonObject.builder().put(TYPE, channel.attributes().type())
                 .putIfPresent(QUARANTINE, channel.quarantine())
+                .putIfPresent(DAMAGED, channel.damaged() ? JsonValue.of(true) : null)
                 .putIfPresent(VALUE, object == null || channel.quarantine() != null ? null : object.snapshot()).build();
     }
 

@@ -15,6 +15,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ final class DataStores implements PendingOp.Owner {
         String address = outer.string("address");
         DataStore store = stores.get(address);
         if (store == null) {
-            throw new ProtocolException("no data store " + address);
+            throw new ProtocolException(Fault.MISSING, "no data store " + address);
         }
         JsonObject inner = outer.object("contents");
         JsonObject content = inner.object("content");
@@ -157,7 +158,7 @@ final class DataStores implements PendingOp.Owner {
                 String channelId = content.string("address");
                 Channel channel = store.channel(channelId);
                 if (channel == null) {
-                    throw new ProtocolException("no channel /" + address + "/" + channelId);
+                    throw new ProtocolException(Fault.MISSING, "no channel /" + address + "/" + channelId);
                 }
                 channel.process(content.require("contents"), context);
             }
@@ -171,7 +172,8 @@ final class DataStores implements PendingOp.Owner {
             }
             default -> {
                 store.unsupportedChange(context.sequenceNumber());
-                throw new ProtocolException("unknown operation " + type + " on data store " + address);
+                throw new ProtocolException(Fault.UNSUPPORTED,
+                        "unknown operation " + type + " on data store " + address);
             }
         }
     }
@@ -381,7 +383,7 @@ final class DataStores implements PendingOp.Owner {
     private Channel load(DataStore store, String id, SummaryNode.Tree tree, int sequenceNumber) {
         ChannelAttributes attributes = new ChannelAttributes("", "", "");
         SharedObject<?, ?> object = null;
-        String unreadable = null;
+        ProtocolException unreadable = null;
         try {
             String text = tree.requireText(".attributes", "channel /" + store.id() + "/" + id);
             attributes = ChannelAttributes.read(JsonCasts.object(JsonValue.parse(text), ".attributes"));
@@ -390,9 +392,9 @@ final class DataStores implements PendingOp.Owner {
                 object = type.load(id, replica, tree, ids);
             }
         } catch (ProtocolException e) {
-            unreadable = e.getMessage();
+            unreadable = e;
             if (container.types.find(attributes.type()) instanceof TreeChannelType trees) {
-                object = (SharedObject<?, ?>) trees.unreadable(id, ids, unreadable);
+                object = (SharedObject<?, ?>) trees.unreadable(id, ids, e.getMessage());
             }
         }
         Channel channel = new Channel(container, store.id(), id, attributes, object, tree, sequenceNumber);

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.protocol.MessageBody;
 
 /**
@@ -38,7 +39,8 @@ final class DeepContents {
     static void require(JsonValue contents, SharedObject<?, ?> object) throws ProtocolException {
         int limit = object.type() instanceof TreeChannelType ? TreeChannelType.MAX_DEPTH : MAX_DEPTH;
         if (JsonDepth.exceeds(contents, limit)) {
-            throw new ProtocolException("an operation has more than " + limit + " nested arrays and objects");
+            throw new ProtocolException(Fault.UNSUPPORTED,
+                    "an operation has more than " + limit + " nested arrays and objects");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.SequencedMessage;
@@ -17,13 +18,19 @@ import org.jspecify.annotations.Nullable;
  * consistent because all replicas do so.
  */
 final class Inbound implements DeltaManager.Handler {
-    /** Takes over two steps for the operations of other clients. Only the service's replica has one. */
+    /** Takes over two steps for other clients' operations, and sees what fails. Only the service's replica has one. */
     interface Interceptor {
         /** Replaces {@link MessageDecoder#decode}. */
         MessageDecoder.Content decode(SequencedMessage message, String clientId) throws ProtocolException;
 
         /** Must call {@link Inbound#apply}. */
         void apply(MessageDecoder.Envelope envelope, OperationContext context);
+
+        /** Called when a message or an operation is ignored. */
+        void ignored(ProtocolException cause);
+
+        /** Called when a channel is quarantined. */
+        void quarantined(ProtocolException cause);
     }
 
     @Nullable
@@ -232,8 +239,8 @@ final class Inbound implements DeltaManager.Handler {
             }
             case MessageDecoder.Content.Undecodable packed -> {
                 if (!isDuplicate(message, clientId, packed.marks())) {
-                    container.writer.unreadable(message.sequenceNumber(), packed.reason());
-                    unreadable(message.sequenceNumber(), new ProtocolException(packed.reason()));
+                    container.writer.unreadable(message.sequenceNumber(), packed.cause().getMessage());
+                    unreadable(message.sequenceNumber(), packed.cause());
                 }
             }
             case MessageDecoder.Content.Chunk ignored -> {}
@@ -290,7 +297,7 @@ final class Inbound implements DeltaManager.Handler {
             case "rejoin" -> {}
             default -> {
                 container.writer.unreadable(sequenceNumber, "unknown type " + type);
-                throw new ProtocolException("unknown runtime operation " + type);
+                throw new ProtocolException(Fault.UNSUPPORTED, "unknown runtime operation " + type);
             }
         }
     }
@@ -349,6 +356,9 @@ final class Inbound implements DeltaManager.Handler {
     }
 
     private void unreadable(int sequenceNumber, ProtocolException fault) {
+        if (interceptor != null) {
+            interceptor.ignored(fault);
+        }
         container.events.tell(new ContainerEvent.OperationUnreadable(sequenceNumber, fault.getMessage()));
     }
 }

@@ -36,7 +36,7 @@ final class MessageDecoder {
         record Chunk() implements Content {}
 
         /** A message that cannot be decompressed here, although other clients may be able to. */
-        record Undecodable(Marks marks, String reason) implements Content {}
+        record Undecodable(Marks marks, ProtocolException cause) implements Content {}
     }
 
     /**
@@ -108,7 +108,7 @@ final class MessageDecoder {
             try {
                 contents = OpCompressor.unpack(contents, compression, unpacked);
             } catch (ProtocolException e) {
-                return new Content.Undecodable(Marks.of(metadata), e.getMessage());
+                return new Content.Undecodable(Marks.of(metadata), e);
             }
         }
         List<Envelope> envelopes = "groupedBatch".equals(contents.optionalString("type"))

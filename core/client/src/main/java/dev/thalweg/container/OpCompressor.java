@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.lz4.Lz4Frame;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.storage.Blobs;
@@ -93,7 +94,7 @@ final class OpCompressor {
     static JsonObject unpack(JsonObject contents, @Nullable String compression, @Nullable Listener<String> unpacked)
             throws ProtocolException {
         if (compression != null && !compression.equals(LZ4)) {
-            throw new ProtocolException("compression must be " + LZ4 + ", was " + compression);
+            throw new ProtocolException(Fault.OPAQUE, "compression must be " + LZ4 + ", was " + compression);
         }
         byte[] frame;
         try {
@@ -109,7 +110,7 @@ final class OpCompressor {
         if (batch.size() != 1) {
             // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients
             // do not do this.
-            throw new ProtocolException(PACKED + " must hold one operation, has " + batch.size());
+            throw new ProtocolException(Fault.OPAQUE, PACKED + " must hold one operation, has " + batch.size());
         }
         return JsonCasts.object(batch.get(0), PACKED);
     }

@@ -8,8 +8,9 @@ import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,19 +20,6 @@ import org.jspecify.annotations.Nullable;
  * harm other clients.
  */
 final class ReplicaChecks {
-    /*
-     * Parts of the reasons with which decoders give up on data that Fluid's clients may write: other versions of a format,
-     * and data beyond Thalweg's limits. Only the text of a reason passes through all layers. MalformedOperationsTest has
-     * examples.
-     */
-    private static final List<String> UNSUPPORTED = List.of("is not supported here", "nested arrays and objects",
-            "nested deeper than", "nodes without data", "a path must have fewer than",
-            "a value must be of type Plain, was Shared", "the commits in the summary of the tree cannot be read",
-            "has the unknown version", "unknown runtime operation", " on data store ");
-    /* The same for reasons after which the replica may lack edits of any structure. */
-    private static final List<String> HIDING = List.of("compression must be", "must hold one operation",
-            "because an earlier one was invalid");
-    private static final String VERSION = "has version ";
     private static final int MAX_SESSIONS = 1024;
 
     private final Container container;
@@ -47,24 +35,19 @@ final class ReplicaChecks {
         this.sessionUsers = sessionUsers;
     }
 
-    /** Returns the problem for the reason of a decoder. */
-    static Problem problemOf(String reason) {
-        int version = reason.indexOf(VERSION) + VERSION.length();
-        boolean otherVersion = version >= VERSION.length() && version < reason.length()
-                && reason.charAt(version) >= '1' && reason.charAt(version) <= '9';
-        return new Problem(otherVersion || containsAny(reason, UNSUPPORTED) || containsAny(reason, HIDING)
-                ? Kind.UNKNOWN
-                : Kind.MALFORMED, reason);
+    /** Returns the problem for the failure of a decoder. */
+    static Problem problemOf(Fault fault, String reason) {
+        return new Problem(switch (fault) {
+            case UNSUPPORTED, OPAQUE -> Kind.UNKNOWN;
+            case MALFORMED, MISSING -> Kind.MALFORMED;
+        }, reason);
     }
 
     /** Returns the problem that an event of the container reports, or null. */
     @Nullable
     Problem problemOf(ContainerEvent event) {
         return switch (event) {
-            case ContainerEvent.ChannelQuarantined channel ->
-                    judge("/" + channel.dataStoreId() + "/" + channel.channelId() + ": " + channel.reason());
-            case ContainerEvent.OperationUnreadable operation -> unreadable(operation.reason());
-            case ContainerEvent.ListenerFailed failed -> judge("an operation cannot be applied: " + failed.failure());
+            case ContainerEvent.ListenerFailed failed -> thrown(failed.failure());
             // Nothing else closes a container that has no connection.
             case ContainerEvent.Closed closed -> new Problem(Kind.DUPLICATE, closed.failure().message());
             default -> null;
@@ -105,18 +88,24 @@ final class ReplicaChecks {
                 : new Problem(Kind.FOREIGN, "the batch id " + batchId + " belongs to another user");
     }
 
-    private Problem unreadable(String reason) {
-        boolean missing = reason.startsWith("no data store ") || reason.startsWith("no channel ");
-        Problem problem = missing && incomplete ? new Problem(Kind.UNKNOWN, reason) : judge(reason);
+    /** Returns the problem of a message or an operation that was ignored. */
+    Problem unreadable(ProtocolException cause) {
+        Problem problem = judge(cause.fault() == Fault.MISSING && incomplete ? Fault.UNSUPPORTED : cause.fault(),
+                cause.getMessage());
         incomplete |= problem.kind() == Kind.UNKNOWN;
-        blind |= containsAny(reason, HIDING);
+        blind |= cause.fault() == Fault.OPAQUE;
         return problem;
     }
 
-    /** Returns the problem for the reason why an operation has failed in the current state. */
-    Problem judge(String reason) {
+    /** Returns the problem of an operation that has thrown an exception while it was applied. */
+    Problem thrown(RuntimeException failure) {
+        return judge(Fault.of(failure), "an operation cannot be applied: " + failure);
+    }
+
+    /** Returns the problem of an operation that has failed in the current state. */
+    Problem judge(Fault fault, String reason) {
         return blind || container.parts.metadata.unknownFeature() != null ? new Problem(Kind.UNKNOWN, reason)
-                : problemOf(reason);
+                : problemOf(fault, reason);
     }
 
     private @Nullable Problem edit(Operation operation) {
@@ -192,14 +181,5 @@ final class ReplicaChecks {
     private @Nullable String user(String clientId) {
         Quorum.Member member = container.quorum.member(clientId);
         return member == null ? null : String.valueOf(member.client().user().get("id"));
-    }
-
-    private static boolean containsAny(String reason, List<String> parts) {
-        for (String part : parts) {
-            if (reason.contains(part)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

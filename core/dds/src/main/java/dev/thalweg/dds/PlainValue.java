@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 
 /** The wrapper around each value of a map or directory in Fluid's operations and summaries. */
 public final class PlainValue {
@@ -28,7 +29,9 @@ public final class PlainValue {
     public static JsonValue unwrap(JsonObject wrapper) throws ProtocolException {
         String type = wrapper.string("type");
         if (!type.equals(PLAIN)) {
-            throw new ProtocolException("a value must be of type " + PLAIN + ", was " + type);
+            // Fluid's oldest clients wrote the type Shared.
+            throw new ProtocolException(type.equals("Shared") ? Fault.UNSUPPORTED : Fault.MALFORMED,
+                    "a value must be of type " + PLAIN + ", was " + type);
         }
         JsonValue value = wrapper.get("value");
         return value == null ? JsonNull.NULL : value;

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
 import dev.thalweg.storage.SummaryNode;
@@ -390,8 +391,8 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         try {
             return kernel.sequenced(operation, context, own);
         } catch (RuntimeException e) {
-            throw new ProtocolException("operation " + context.sequenceNumber() + " on channel " + nameInMessages()
-                    + " cannot be applied: " + e);
+            throw new ProtocolException(Fault.of(e), "operation " + context.sequenceNumber() + " on channel "
+                    + nameInMessages() + " cannot be applied: " + e);
         }
     }
 

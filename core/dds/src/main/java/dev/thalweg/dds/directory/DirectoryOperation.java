@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 
 /** An operation on a {@link SharedDirectory}. It refers to a directory by its absolute path. */
 public sealed interface DirectoryOperation extends ChannelOperation {
@@ -71,7 +72,8 @@ public sealed interface DirectoryOperation extends ChannelOperation {
         String type = object.string("type");
         String path = object.string("path");
         if (path.length() >= Paths.MAX_DEPTH && Paths.names(path).size() >= Paths.MAX_DEPTH) {
-            throw new ProtocolException("a path must have fewer than " + Paths.MAX_DEPTH + " names: " + path);
+            throw new ProtocolException(Fault.UNSUPPORTED,
+                    "a path must have fewer than " + Paths.MAX_DEPTH + " names: " + path);
         }
         return switch (type) {
             case "set" -> new Set(path, object.string("key"), PlainValue.unwrap(object.object("value")));

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.Blobs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -177,7 +178,8 @@ public final class FinalSpace implements IdCompressor {
     @Override
     public void allocate(JsonObject allocation, int sequenceNumber) throws ProtocolException {
         if (invalid) {
-            throw new ProtocolException("the id allocation cannot be applied, because an earlier one was invalid");
+            throw new ProtocolException(Fault.OPAQUE,
+                    "the id allocation cannot be applied, because an earlier one was invalid");
         }
         invalid = true;
         apply(allocation, sequenceNumber);

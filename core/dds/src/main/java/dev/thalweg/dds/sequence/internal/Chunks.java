@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
@@ -163,7 +164,7 @@ public final class Chunks {
         JsonObject chunk = JsonCasts.object(JsonValue.parse(content.requireText(name, what)), name);
         String version = chunk.optionalString("version");
         if (version != null && !version.equals("1")) {
-            throw new ProtocolException(what + " has the unknown version " + version);
+            throw new ProtocolException(Fault.UNSUPPORTED, what + " has the unknown version " + version);
         }
         return chunk;
     }

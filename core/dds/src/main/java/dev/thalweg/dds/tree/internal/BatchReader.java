@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,7 @@ final class BatchReader {
 
     private void read(int index) throws ProtocolException {
         if (++depth > MAX_DEPTH) {
-            throw new ProtocolException("shapes are nested deeper than the limit of " + MAX_DEPTH);
+            throw new ProtocolException(Fault.UNSUPPORTED, "shapes are nested deeper than the limit of " + MAX_DEPTH);
         }
         Shape shape = shapes[index];
         switch (shape.kind) {
@@ -152,7 +153,8 @@ final class BatchReader {
             int before = at;
             read(shape);
             if (at == before && ++repeated > MAX_COUNT) {
-                throw new ProtocolException("the field batch has more than " + MAX_COUNT + " nodes without data");
+                throw new ProtocolException(Fault.UNSUPPORTED,
+                        "the field batch has more than " + MAX_COUNT + " nodes without data");
             }
         }
     }

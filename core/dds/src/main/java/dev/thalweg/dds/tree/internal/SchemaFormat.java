@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -114,6 +115,6 @@ public final class SchemaFormat {
                 return new FieldSchema(kind, field.array("types").strings());
             }
         }
-        throw new ProtocolException("the field kind " + name + " is not supported here");
+        throw new ProtocolException(Fault.UNSUPPORTED, "the field kind " + name + " is not supported here");
     }
 }

@@ -21,6 +21,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -483,7 +484,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
                 throw new ProtocolException("another client uses the session " + author.uuid);
             }
             if (reference < unreadUntil) {
-                throw new ProtocolException(unread);
+                throw new ProtocolException(Fault.UNSUPPORTED, unread);
             }
             timeline.show(author, reference);
             boolean local = own != null && repetition.identify(own, json, author, reference);

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,8 @@ final class Wire {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number < 1 || number > newest || number != (int) number) {
-            throw new ProtocolException(what + " has version " + version.toJson() + "; known are 1 to " + newest);
+            throw new ProtocolException(number >= 1 ? Fault.UNSUPPORTED : Fault.MALFORMED,
+                    what + " has version " + version.toJson() + "; known are 1 to " + newest);
         }
         return (int) number;
     }

@@ -1,0 +1,26 @@
+package dev.thalweg.json.internal;
+
+import dev.thalweg.json.ProtocolException;
+import org.jspecify.annotations.Nullable;
+
+/** Why a decoder has given up. The service decides by this, and never by a message, which can quote the data. */
+public enum Fault {
+    /** No correct program writes the data. */
+    MALFORMED,
+    /** Other programs may write it: it has another version of a format, or exceeds Thalweg's limits. */
+    UNSUPPORTED,
+    /** The same, and the data may have contained edits of any structure. */
+    OPAQUE,
+    /** It names a data store or a channel that does not exist here. */
+    MISSING;
+
+    /** Returns the fault of the first {@link ProtocolException} among an exception and its causes, or else MALFORMED. */
+    public static Fault of(Throwable failure) {
+        for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ProtocolException invalid) {
+                return invalid.fault();
+            }
+        }
+        return MALFORMED;
+    }
+}
