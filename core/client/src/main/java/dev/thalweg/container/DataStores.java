@@ -362,7 +362,7 @@ final class DataStores implements PendingOp.Owner {
         return new JsonArray(pairs).toJson();
     }
 
-    private List<Channel> channels() {
+    List<Channel> channels() {
         List<Channel> all = new ArrayList<>();
         for (DataStore store : stores.values()) {
             all.addAll(store.channels().values());

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.container.internal.GarbageState;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
@@ -23,12 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A removal is no operation. Clients that load a later summary lack the structure, and those with an older state
  * keep it, where nothing leads to it. They agree because the service stores no operation that uses it. That is why the
- * paths of removed parts stay in all summaries, in the list that Fluid's garbage collection has for this purpose and
- * that all clients copy.
+ * paths of removed structures and attachments stay in all summaries, in the list that Fluid's garbage collection has
+ * for this purpose and that all clients copy.
  */
 final class Garbage implements Replica.Observer {
-    private static final String HANDLE = "__fluid_handle__";
-
     private final Container container;
     private final Set<String> removed = new LinkedHashSet<>();
     /* By id, see References. An operation that mentions one ends its time. */
@@ -38,7 +37,7 @@ final class Garbage implements Replica.Observer {
     /**
      * Reads the state from the summary that a container was just loaded from.
      *
-     * @throws ProtocolException if the list of removed parts is invalid
+     * @throws ProtocolException if the list of removed paths is invalid
      */
     Garbage(Container container, SummaryNode.Tree summary, int sequenceNumber) throws ProtocolException {
         this.container = container;
@@ -77,7 +76,7 @@ final class Garbage implements Replica.Observer {
         return expired.size();
     }
 
-    /** Returns the paths of the removed parts. */
+    /** Returns the paths of the removed structures and attachments. */
     JsonArray removed() {
         return JsonArray.ofStrings(new ArrayList<>(removed));
     }
@@ -122,9 +121,12 @@ final class Garbage implements Replica.Observer {
         if (isRemoved(target)) {
             return "The edit changes " + target + ", which was deleted and has been removed for good";
         }
-        String stored = removedHandle(operation.envelope());
-        return stored == null ? null
-                : "The edit refers to " + stored + ", which was deleted and has been removed for good";
+        for (Handle stored : EncodedHandles.in(operation.envelope())) {
+            if (isRemoved(stored.path())) {
+                return "The edit refers to " + stored.path() + ", which was deleted and has been removed for good";
+            }
+        }
+        return null;
     }
 
     /* Returns the path of the data store or channel that an operation edits, adds or names, or an empty string. */
@@ -156,31 +158,5 @@ final class Garbage implements Replica.Observer {
         // The same bytes can be attached again, under the same id.
         return removed.contains(store) || removed.contains(store + path.substring(slash))
                 && !(container.resolve(new Handle(path)) instanceof Resolved.Attachment);
-    }
-
-    /* The depth of operations is limited, and each level of JSON inside a string doubles the length of its quotes. */
-    private @Nullable String removedHandle(JsonValue value) {
-        Handle handle = Handle.read(value);
-        if (handle != null) {
-            return isRemoved(handle.path()) ? handle.path() : null;
-        }
-        String found = null;
-        if (value instanceof JsonObject object) {
-            for (int i = 0; found == null && i < object.size(); i++) {
-                found = removedHandle(object.value(i));
-            }
-        } else if (value instanceof JsonArray array) {
-            for (int i = 0; found == null && i < array.size(); i++) {
-                found = removedHandle(array.get(i));
-            }
-        } else if (value instanceof JsonString text && text.value().contains(HANDLE)) {
-            // Queues, registers and the snapshots of new structures contain their values as text.
-            try {
-                found = removedHandle(JsonValue.parse(text.value()));
-            } catch (ProtocolException e) {
-                return null;
-            }
-        }
-        return found;
     }
 }

@@ -19,21 +19,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One search for the parts of a document that nothing refers to: channels that were added to the root data store, data
- * stores without an alias, and attachments.
+ * One search for what nothing in a document refers to. The candidates for removal are channels that were added to the
+ * root data store, data stores without an alias, and attachments.
  */
 /*
- * It reads the summaries of channels as text, and takes a slash that is followed by the id of a part for a reference.
- * That needs no code per data structure, and errs only towards keeping: it also finds handles in recent edits, which a
- * concurrent one can bring back, and paths that an application has stored as strings.
+ * It reads the summaries of channels as text, and takes a slash that is followed by the id of a candidate for a
+ * reference. That needs no code per data structure, and errs only towards keeping: it also finds handles in recent edits,
+ * which a concurrent one can bring back, and paths that an application has stored as strings.
  */
 final class References {
     private final Container container;
-    /* The parts that have not been reached, by id. Parts of different kinds with one id are kept or removed together. */
-    private final Map<String, Part> unreached = new LinkedHashMap<>();
+    /* The candidates that have not been reached, by id. Those with one id are kept or removed together. */
+    private final Map<String, Candidate> unreached = new LinkedHashMap<>();
     private final ArrayDeque<Channel> unread = new ArrayDeque<>();
 
-    private static final class Part {
+    private static final class Candidate {
         final List<Channel> channels = new ArrayList<>(1);
         final List<DataStore> stores = new ArrayList<>(0);
         boolean blob;
@@ -49,13 +49,13 @@ final class References {
         for (DataStore store : container.stores.all().values()) {
             boolean removable = !aliased.contains(store.id()) && !isRoot(store) && isId(store.id());
             if (removable) {
-                part(store.id()).stores.add(store);
+                candidate(store.id()).stores.add(store);
             }
             for (Channel channel : store.channels().values()) {
                 readable &= channel.object() != null && channel.quarantine() == null;
                 if (store.id().equals(root) && !channel.id().equals(RootDirectory.CHANNEL_ID)
                         && !initial.contains(channel.object()) && isId(channel.id())) {
-                    part(channel.id()).channels.add(channel);
+                    candidate(channel.id()).channels.add(channel);
                 } else if (!removable) {
                     unread.add(channel);
                 }
@@ -63,7 +63,7 @@ final class References {
         }
         for (String name : container.parts.blobs.names()) {
             if (isId(name)) {
-                part(name).blob = true;
+                candidate(name).blob = true;
             } else {
                 readable = false;
             }
@@ -75,37 +75,37 @@ final class References {
         search();
     }
 
-    /** Returns the ids of the parts that have not been reached. */
+    /** Returns the ids of the candidates that have not been reached. */
     Set<String> unreached() {
         return new LinkedHashSet<>(unreached.keySet());
     }
 
-    /** Reaches a part, and everything that it refers to. */
+    /** Reaches a candidate, and everything that it refers to. */
     void reach(String id) {
         found(id);
         search();
     }
 
-    /** Removes a part that has not been reached from the container, and returns the paths that handles may have. */
+    /** Removes an unreached candidate from the container, and returns the paths that handles may have. */
     List<String> remove(String id) {
         List<String> paths = new ArrayList<>();
-        Part part = part(id);
-        for (Channel channel : part.channels) {
+        Candidate candidate = candidate(id);
+        for (Channel channel : candidate.channels) {
             paths.add(channel.path());
             container.stores.remove(channel);
         }
-        for (DataStore store : part.stores) {
+        for (DataStore store : candidate.stores) {
             paths.add("/" + store.id());
             container.stores.remove(store);
         }
-        if (part.blob) {
+        if (candidate.blob) {
             paths.add(Handle.blob(id).path());
             container.parts.blobs.remove(id, container.sequenceNumber());
         }
         return paths;
     }
 
-    /** Passes on everything in a text that can be the id of a part in a path. */
+    /** Passes on everything in a text that can be the id of a candidate in a path. */
     static void mentions(String text, Consumer<String> ids) {
         for (int slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1)) {
             int end = slash + 1;
@@ -116,8 +116,8 @@ final class References {
         }
     }
 
-    private Part part(String id) {
-        return unreached.computeIfAbsent(id, absent -> new Part());
+    private Candidate candidate(String id) {
+        return unreached.computeIfAbsent(id, absent -> new Candidate());
     }
 
     private void search() {
@@ -144,11 +144,11 @@ final class References {
     }
 
     private void found(String id) {
-        Part part = unreached.remove(id);
-        if (part != null) {
-            unread.addAll(part.channels);
-            part.stores.forEach(store -> unread.addAll(store.channels().values()));
-            if (part.blob) {
+        Candidate candidate = unreached.remove(id);
+        if (candidate != null) {
+            unread.addAll(candidate.channels);
+            candidate.stores.forEach(store -> unread.addAll(store.channels().values()));
+            if (candidate.blob) {
                 // Several names can stand for the same bytes.
                 found(String.valueOf(container.parts.blobs.find(id)));
             }
@@ -165,7 +165,7 @@ final class References {
         }
     }
 
-    /* Other characters can be escaped in a path or in JSON. Parts with such ids are never removed. */
+    /* Other characters can be escaped in a path or in JSON. Candidates with such ids are never removed. */
     private static boolean isId(String id) {
         for (int i = 0; i < id.length(); i++) {
             if (!isIdCharacter(id.charAt(i))) {

@@ -1,9 +1,12 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,11 +133,19 @@ final class Withdrawing {
     }
 
     private boolean refersToLost(PendingOp operation) {
-        String own = lostPaths.isEmpty() ? "" : UnsentEdit.of(operation, "").path() + "/";
-        for (String path : lostPaths) {
-            if (own.startsWith(path + "/") || operation.text().contains("\"url\":\"" + path + "\"")
-                    || operation.text().contains("\"url\":\"" + path + "/")) {
-                return true;
+        if (lostPaths.isEmpty()) {
+            return false;
+        }
+        List<String> used = new ArrayList<>();
+        used.add(UnsentEdit.of(operation, "").path());
+        for (Handle handle : EncodedHandles.in(JsonValue.of(operation.text()))) {
+            used.add(handle.path());
+        }
+        for (String path : used) {
+            for (String lost : lostPaths) {
+                if ((path + "/").startsWith(lost + "/")) {
+                    return true;
+                }
             }
         }
         return false;

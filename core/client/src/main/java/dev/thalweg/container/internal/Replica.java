@@ -168,7 +168,7 @@ public interface Replica {
      * discarded unless its summary becomes the latest before another batch is accepted.
      *
      * @param now milliseconds since 1970
-     * @return the number of removed parts
+     * @return the number of removed structures and attachments
      */
     int collect(double now, double afterMillis);
 

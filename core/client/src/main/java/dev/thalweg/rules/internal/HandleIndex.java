@@ -3,9 +3,7 @@ package dev.thalweg.rules.internal;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -262,27 +260,6 @@ final class HandleIndex {
             path.add(key);
             handles(value, path, visitor);
             path.remove(path.size() - 1);
-        }
-    }
-
-    /** Visits the handles of an operation, also those in strings: some of Fluid's formats encode their values twice. */
-    static void encodedHandles(JsonValue value, Consumer<Handle> visitor) {
-        Handle handle = Handle.read(value);
-        if (handle != null) {
-            visitor.accept(handle);
-        }
-        if (value instanceof JsonObject object) {
-            for (int i = 0; i < object.size(); i++) {
-                encodedHandles(object.value(i), visitor);
-            }
-        } else if (value instanceof JsonArray array) {
-            array.values().forEach(element -> encodedHandles(element, visitor));
-        } else if (value instanceof JsonString text && text.value().contains("__fluid_handle__")) {
-            try {
-                encodedHandles(JsonValue.parse(text.value()), visitor);
-            } catch (ProtocolException plainText) {
-                // It only mentions handles.
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.rules.internal;
 
+import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.OperationObserver;
@@ -55,7 +56,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
     /* Nothing tells when such a structure loses a handle, so it keeps all that it has ever been given. */
     private static void undescribed(JsonValue json, ChangeSink to) {
         to.changed(Kind.OTHER, List.of(), -1, Value.NONE, Value.NONE);
-        HandleIndex.encodedHandles(json, found -> to.stored("", found.toJson(), 1, List::of));
+        EncodedHandles.in(json).forEach(found -> to.stored("", found.toJson(), 1, List::of));
     }
 
     /** Returns the changes of the batch that has ended. */

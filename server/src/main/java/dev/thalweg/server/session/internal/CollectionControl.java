@@ -34,13 +34,13 @@ public final class CollectionControl {
         afterMillis = millis;
     }
 
-    /** Returns whether parts of a document are removed. One that is locked stays as it is. Blocks. */
+    /** Returns whether anything is removed from a document. One that is locked stays as it is. Blocks. */
     public boolean appliesTo(DocumentKey document) throws StoreException, ProtocolException {
         return afterMillis > 0 && StoredLock.of(store.header(document)) == StoredLock.NONE;
     }
 
     /**
-     * Returns whether the latest summary of a document has not been searched, or has parts whose time is over. Blocks.
+     * Returns whether the latest summary of a document has not been searched, or has garbage whose time is over. Blocks.
      *
      * @param now milliseconds since 1970
      */
@@ -58,7 +58,7 @@ public final class CollectionControl {
     }
 
     /**
-     * Removes the parts whose time is over, and writes a summary. Nothing is sequenced in between, so no edit can use
+     * Removes the structures and attachments whose time is over, and writes a summary. Nothing is sequenced in between, so no edit can use
      * one of them before the next replica knows of the removal, too.
      *
      * @param document has a replica that can be summarized
@@ -69,8 +69,8 @@ public final class CollectionControl {
         if (!(result instanceof SummaryResult.Written)) {
             document.discardReplica();
         } else if (removed > 0) {
-            LOG.log(System.Logger.Level.INFO, "Removed parts of {0} that nothing referred to: {1}", document.key(),
-                    removed);
+            LOG.log(System.Logger.Level.INFO, "Removed structures and attachments of {0} that nothing referred to: {1}",
+                    document.key(), removed);
         }
         return result;
     }

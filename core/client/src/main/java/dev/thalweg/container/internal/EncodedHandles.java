@@ -1,0 +1,54 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.TreeChannelType;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonLimits;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the handles in an operation, also those inside strings: queues, registers and the snapshots of new structures
+ * contain their values as text.
+ */
+public final class EncodedHandles {
+    /* Trees have the deepest operations. */
+    private static final JsonLimits LIMITS = new JsonLimits(TreeChannelType.MAX_DEPTH + 32,
+            JsonLimits.DEFAULT.maxLength());
+
+    private EncodedHandles() {}
+
+    /** Returns the handles in a value, which can be a string with the JSON of an operation. */
+    public static List<Handle> in(JsonValue value) {
+        List<Handle> found = new ArrayList<>();
+        search(value, found);
+        return found;
+    }
+
+    /* The recursion is limited, because each level of JSON inside a string doubles the length of its quotes. */
+    private static void search(JsonValue value, List<Handle> found) {
+        if (value instanceof JsonObject object) {
+            Handle handle = Handle.read(object);
+            if (handle != null) {
+                found.add(handle);
+            }
+            for (int i = 0; i < object.size(); i++) {
+                search(object.value(i), found);
+            }
+        } else if (value instanceof JsonArray array) {
+            for (int i = 0; i < array.size(); i++) {
+                search(array.get(i), found);
+            }
+        } else if (value instanceof JsonString text && text.value().contains("__fluid_handle__")) {
+            try {
+                search(JsonValue.parse(text.value(), LIMITS), found);
+            } catch (ProtocolException plainText) {
+                // It only mentions handles.
+            }
+        }
+    }
+}
