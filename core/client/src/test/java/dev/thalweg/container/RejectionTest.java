@@ -10,6 +10,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.dds.string.StablePosition;
@@ -92,6 +93,19 @@ class RejectionTest {
                 .isEqualTo(map.snapshot());
         assertThat(string.getText()).isEmpty();
         assertThat(ada.rejected).singleElement().satisfies(rejected -> assertThat(rejected.edits()).hasSize(5));
+    }
+
+    @Test
+    void withdrawsAnEditThatHasPutTheHandleOfALostStructureIntoAQueue() {
+        ConsensusQueue queue = get(ada.container, ConsensusQueue.TYPE);
+        SharedCell[] cell = new SharedCell[1];
+        edits(() -> {
+            cell[0] = ada.container.create(SharedCell.TYPE);
+            cell[0].set(FORBIDDEN);
+        }, () -> queue.add(ada.container.handle(cell[0]).toJson()));
+        settle();
+        assertThat(get(bob.container, ConsensusQueue.TYPE).snapshot().toJson()).doesNotContain("url");
+        assertThat(ada.rejected).singleElement().satisfies(rejected -> assertThat(rejected.edits()).hasSize(3));
     }
 
     @Test

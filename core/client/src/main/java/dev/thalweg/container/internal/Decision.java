@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Decision {
     /** The batch is stored, unless it is malformed or another check decides otherwise. */
+    @SuppressWarnings("ClassInitializationDeadlock") // Nothing else creates an Accept.
     Decision ACCEPT = new Accept();
 
     /** See {@link #ACCEPT}. */
