@@ -106,7 +106,8 @@ public final class Documents implements DocumentHost {
         } else {
             entry.loop.run(() -> entry.close(reason, end));
         }
-        return end;
+        // A document that still exists is examined again when it is next edited.
+        return end.thenRun(() -> context.replicas().summaries().forget(key));
     }
 
     /** Completes accepted operations and disconnects all clients. */

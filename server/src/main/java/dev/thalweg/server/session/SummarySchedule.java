@@ -126,7 +126,7 @@ final class SummarySchedule {
     /** Called for messages that are persisted. */
     void written(OpBatch batch) {
         if (batch.ref() != null) {
-            control.summarized(key);
+            control.forget(key);
             operations = 0;
             characters = 0;
             minutes = 0;

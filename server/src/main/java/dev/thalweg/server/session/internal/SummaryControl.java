@@ -48,7 +48,7 @@ public final class SummaryControl {
         return times;
     }
 
-    /** Sets the documents for which summaries of clients are rejected. The predicate is called on any thread. */
+    /** Sets the documents for which no summary of a client is stored. The predicate is called on any thread. */
     public void reserve(Predicate<DocumentKey> documents) {
         reserved = documents;
     }
@@ -76,8 +76,8 @@ public final class SummaryControl {
         waiting.put(document, new Waiting(reason, summary));
     }
 
-    /** Notes that a document has a new summary. */
-    public void summarized(DocumentKey document) {
+    /** Notes that a document has a new summary, or was closed because it is deleted or moves to another node. */
+    public void forget(DocumentKey document) {
         waiting.remove(document);
     }
 }
