@@ -141,8 +141,8 @@ export interface ClientOptions {
     readonly mode?: "write" | "read" | "summarizer";
     /**
      * Whether this client writes summaries of its documents while it is the elected summarizer. By default, it does so for
-     * documents from {@link ThalwegClient.open}, {@link ThalwegClient.openExisting} and {@link ThalwegClient.create}. No client
-     * is elected while the service writes the summaries itself.
+     * documents from {@link ThalwegClient.open}, {@link ThalwegClient.openExisting} and {@link ThalwegClient.create}, but only
+     * while the service writes none itself. With `true`, it writes them in any case.
      */
     readonly summaries?: boolean;
     /**
@@ -727,7 +727,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     redo(): boolean;
     readonly canUndo: boolean;
     readonly canRedo: boolean;
-    /** Writes a summary. Only for clients in `summarizer` mode. */
+    /** Writes a summary, or has the service write it if the document has rules. Only for clients in `summarizer` mode. */
     summarize(options?: WaitOptions): Promise<{ readonly handle: string; readonly sequenceNumber: number }>;
     /** Sends a message to all connected clients, or to one. Signals are neither ordered nor persisted. */
     signal<V>(type: string, content: JsonInput<V>, targetClientId?: string): void;

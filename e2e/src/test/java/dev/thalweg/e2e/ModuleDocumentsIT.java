@@ -53,6 +53,11 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void aClientThatAsksForSummariesWritesThem() throws Exception {
+        assertThat(run("summaries.mjs", "thalweg-full.js")).containsExactly("on request");
+    }
+
+    @Test
     void stringsInNode() throws Exception {
         assertThat(run("strings.mjs", "thalweg-full.js")).containsExactly("edit", "intervals", "options", "undo",
                 "small module");

@@ -1,10 +1,10 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryPolicy;
+import dev.thalweg.container.internal.FallbackSummaries;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -97,7 +97,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
 
     /** Returns a client of a tenant of a service. Nothing is sent yet. */
     public static ThalwegClient at(ServiceEndpoint endpoint, TokenProvider tokens) {
-        return start(endpoint, tokens, allTypes(), ContainerServices.WRITER, AutomaticSummaries.DEFAULT);
+        return start(endpoint, tokens, allTypes(), ContainerServices.WRITER, FallbackSummaries.DEFAULT);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      */
     public static ThalwegClient at(Function<? super Platform, ? extends ServiceFactory> service) {
         return start(platform -> ClientSettings.of(service.apply(platform), allTypes(), ContainerServices.WRITER,
-                AutomaticSummaries.DEFAULT));
+                FallbackSummaries.DEFAULT));
     }
 
     static ChannelTypes allTypes() {
@@ -140,8 +140,8 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     /**
-     * Creates a client that also writes summaries of its documents while it is the elected summarizer. Sends nothing
-     * yet.
+     * Creates a client that also writes summaries of its documents while it is the elected summarizer, whether or not the
+     * service writes summaries itself. Sends nothing yet.
      *
      * @param summaries when summaries are written, for example {@link dev.thalweg.container.AutomaticSummaries#DEFAULT}
      */

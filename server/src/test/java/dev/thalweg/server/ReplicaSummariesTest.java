@@ -8,9 +8,11 @@ import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryReport;
+import dev.thalweg.container.internal.FallbackSummaries;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -45,6 +47,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The service writes summaries from its replica, and compares those of clients with it. */
 class ReplicaSummariesTest {
@@ -77,7 +81,7 @@ class ReplicaSummariesTest {
     @Test
     void clientsNeitherWriteNorReadSummariesWhileTheServiceWritesThem() throws Exception {
         control().start(new SummaryControl.Times(HOUR, 40, HOUR));
-        Container ada = create(services().withSummaries(EAGER));
+        Container ada = create(services().withSummaries(new FallbackSummaries(EAGER)));
         requests.clear();
         for (int i = 0; i < 40; i++) {
             type(ada, "x");
@@ -103,10 +107,29 @@ class ReplicaSummariesTest {
         assertThat(get(machine.call(() -> map(ben).get("dish")))).isEqualTo(JsonValue.of("soup"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientThatAsksForSummariesGetsThemWhileTheServiceWritesItsOwn(boolean reserved) throws Exception {
+        control().start(new SummaryControl.Times(HOUR, 1000, HOUR));
+        control().reserve(document -> reserved);
+        // The two elder clients leave the summaries to the service.
+        create(services());
+        type(open(services().withSummaries(FallbackSummaries.DEFAULT)), "a");
+        Container cy = open(services().withSummaries(EAGER));
+        List<String> acknowledged = new CopyOnWriteArrayList<>();
+        get(machine.run(() -> cy.subscribe(event -> {
+            if (event instanceof ContainerEvent.SummaryAcknowledged summary) {
+                acknowledged.add(summary.handle());
+            }
+        })));
+        type(cy, "brisket");
+        until(() -> contents().contains("brisket") && acknowledged.contains(latest().id()));
+    }
+
     @Test
     void clientsTakeOverWhenTheServiceCannotReadTheDocument() throws Exception {
         control().start(new SummaryControl.Times(HOUR, 1000, HOUR));
-        Container ada = create(services().withSummaries(EAGER));
+        Container ada = create(services().withSummaries(new FallbackSummaries(EAGER)));
         for (int i = 0; i < 100; i++) {
             edit(ada, () -> ada.object("foreign", FOREIGN).increment(1));
         }
@@ -126,7 +149,7 @@ class ReplicaSummariesTest {
     @Test
     void clientsTakeOverWhenTheServiceStopsWritingSummaries() throws Exception {
         control().start(new SummaryControl.Times(HOUR, 1000, HOUR));
-        Container ada = create(services().withSummaries(EAGER));
+        Container ada = create(services().withSummaries(new FallbackSummaries(EAGER)));
         type(ada, "x");
         control().stop();
         type(ada, "y");
@@ -203,10 +226,41 @@ class ReplicaSummariesTest {
     @Test
     void onlyTheServiceWritesTheSummariesOfAReservedDocument() throws Exception {
         control().reserve(KEY::equals);
-        type(create(services()), "noon");
-        assertThatThrownBy(this::summarize).hasMessageContaining("only the service writes its summaries");
-        summarizeInService();
-        assertThat(contents()).contains("noon");
+        Container ada = create(services());
+        type(ada, "noon");
+        fault = tree -> {
+            ada.object("text", SharedString.TYPE).insertText(0, "after");
+            ada.flush();
+            return replace(tree, "noon", "dusk");
+        };
+        SummaryReport report = summarize();
+        assertThat(latest().id()).isEqualTo(report.handle());
+        assertThat(latest().sequenceNumber()).isEqualTo(report.sequenceNumber());
+        assertThat(contents()).contains("noon").doesNotContain("dusk", "after");
+        assertThat(text(open())).isEqualTo("afternoon");
+    }
+
+    @Test
+    void aSummaryOfAReservedDocumentFailsIfTheServiceCannotReadIt() throws Exception {
+        control().reserve(KEY::equals);
+        Container ada = create(services());
+        edit(ada, () -> ada.object("foreign", FOREIGN).increment(1));
+        assertThatThrownBy(this::summarize).hasMessageContaining("rejected")
+                .hasMessageContaining("https://example.org/counter");
+        assertThat(latest().sequenceNumber()).isZero();
+    }
+
+    @Test
+    void aDeletedDocumentDoesNotWaitForASummary() throws Exception {
+        control().start(new SummaryControl.Times(1, 1000, HOUR));
+        Container ada = create(services());
+        edit(ada, () -> ada.object("foreign", FOREIGN).increment(1));
+        get(machine.run(ada::dispose));
+        until(() -> control().waiting().containsKey(KEY));
+
+        store.delete(KEY);
+        get(server.disconnect(KEY, "deleted"));
+        assertThat(control().waiting()).isEmpty();
     }
 
     private SummaryControl control() {
@@ -275,7 +329,11 @@ class ReplicaSummariesTest {
     }
 
     private Container open() {
-        return get(machine.<Container>ask(outcome -> Container.load(services(), "lunch", SCHEMA, outcome)));
+        return open(services());
+    }
+
+    private Container open(ContainerServices services) {
+        return get(machine.<Container>ask(outcome -> Container.load(services, "lunch", SCHEMA, outcome)));
     }
 
     private void edit(Container container, Runnable edit) {

@@ -7,6 +7,7 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
+import dev.thalweg.container.internal.FallbackSummaries;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
@@ -380,10 +381,11 @@ public final class JsClient {
         ContainerServices plain = new ContainerServices(
                 memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
-        boolean wanted = Js.missing(summaries)
-                ? summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
-                : truthy(summaries);
-        return wanted ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;
+        if (!Js.missing(summaries)) {
+            return truthy(summaries) ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;
+        }
+        return summarizes && client.interactive() && client.mode() == ConnectionMode.WRITE
+                ? plain.withSummaries(FallbackSummaries.DEFAULT) : plain;
     }
 
     private static Client client(@Nullable String mode) {

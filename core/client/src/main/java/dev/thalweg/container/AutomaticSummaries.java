@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A summary policy that writes summaries after a number of operations, after some time, or when nobody edits. Only one
- * client of the document does so at a time, and none while the service writes the summaries itself. Times are in milliseconds.
+ * client of the document does so at a time. Times are in milliseconds.
  *
  * @param maxOperations the number of operations since the last summary after which one is due
  * @param maxMillis     the maximum time between the first of these operations and the summary

@@ -490,7 +490,8 @@ public final class Container {
     }
 
     /**
-     * Writes a summary of the sequenced state, uploads it, and waits until the service accepts it.
+     * Writes a summary of the sequenced state, uploads it, and waits until the service accepts it. If the document has
+     * rules, the service stores its own summary of the same state instead.
      *
      * @param outcome fails with code 409 if no summary can be written now, for example because an ignored operation has
      *                changed data that the summary would lose

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.FallbackSummaries;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -68,11 +69,13 @@ public record ContainerServices(
 
     /**
      * Returns a copy for a client that writes summaries automatically when it is the elected summarizer and the policy
-     * demands one. The client must have write access. Its environment tells other clients that it writes summaries.
+     * demands one, also if the service writes summaries itself. The client must have write access. Its environment tells
+     * other clients that it writes summaries.
      */
     public ContainerServices withSummaries(SummaryPolicy policy) {
+        String environment = policy instanceof FallbackSummaries ? Election.FALLBACK : Election.SUMMARIES;
         return new ContainerServices(service, timers, ids, types, options,
-                new Client(client.mode(), client.interactive(), client.type(), Election.SUMMARIES, client.user(),
+                new Client(client.mode(), client.interactive(), client.type(), environment, client.user(),
                         client.scopes()),
                 policy);
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.FallbackSummaries;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Client;
 import java.util.Map;
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines the elected summarizer: the interactive client with write access that joined first, as in Fluid. Fluid's
  * clients do not elect another one while it is connected, even if it writes no summaries. A client that cannot write
- * summaries therefore reconnects, which moves it to the end of the order. Nobody is elected while the service writes
- * the summaries.
+ * summaries therefore reconnects, which moves it to the end of the order. While the service writes the summaries,
+ * the clients without a policy or with {@link FallbackSummaries} do not take part.
  */
 final class Election {
     /** The first word in the environment of clients that use this library. */
@@ -18,12 +19,15 @@ final class Election {
     /** The environment of clients that write summaries automatically. */
     static final String SUMMARIES = ENVIRONMENT + "; summaries";
 
+    /** The environment of clients that do so only while the service writes none. */
+    static final String FALLBACK = ENVIRONMENT + "; fallback summaries";
+
     /** The number of operations without a summary after which a client that writes none gives up the election. */
     private static final int MAX_OPERATIONS_WITHOUT_SUMMARY = 1_000;
 
     private static final String SUMMARIZER = "summarizer";
 
-    /** Runs when the service leaves the summaries to the clients again. */
+    /** Runs when the service starts or stops writing the summaries, which can change the elected client. */
     Runnable resumed = () -> {};
 
     private final Container container;
@@ -50,15 +54,13 @@ final class Election {
     /** Called when the service announces whether it writes the summaries. */
     void serviceWrites(boolean writes) {
         relieved = writes ? container.connection.clientId() : null;
-        if (!writes) {
-            resumed.run();
-        }
+        resumed.run();
     }
 
     /** Returns whether this client is the elected summarizer. */
     boolean elected() {
         String own = container.connection.clientId();
-        return own != null && !own.equals(relieved) && own.equals(eldest(false));
+        return own != null && own.equals(eldest(false));
     }
 
     /** Returns whether a client of type summarizer is connected. */
@@ -90,7 +92,7 @@ final class Election {
         for (Map.Entry<String, Quorum.Member> entry : container.quorum.members().entrySet()) {
             Quorum.Member member = entry.getValue();
             Client client = member.client();
-            if (client.interactive() && member.sequenceNumber() < since
+            if (client.interactive() && member.sequenceNumber() < since && takesPart(entry.getKey(), client)
                     && !(able && (ENVIRONMENT.equals(client.environment())
                             || entry.getKey().equals(container.connection.clientId())))) {
                 eldest = entry.getKey();
@@ -98,5 +100,14 @@ final class Election {
             }
         }
         return eldest;
+    }
+
+    private boolean takesPart(String clientId, Client client) {
+        if (relieved == null || !relieved.equals(container.connection.clientId())) {
+            return true;
+        }
+        SummaryPolicy own = container.services.summaries();
+        return clientId.equals(relieved) ? own != null && !(own instanceof FallbackSummaries)
+                : !ENVIRONMENT.equals(client.environment()) && !FALLBACK.equals(client.environment());
     }
 }

@@ -1,13 +1,14 @@
 package dev.thalweg.loopback;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.sequencing.Ticket;
-import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.SummaryStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,13 @@ interface LoopbackChecks {
     @Nullable
     Failure checkNew(String documentId, SummaryNode.Tree summary, JsonObject user);
 
-    /** Returns the response to a client's summary, or null if the document has no rules. */
-    Scribe.@Nullable Answer summarize(String documentId, SequencedMessage message);
+    /**
+     * Returns the proposal that is judged for a client's: the same one, or the service's if the document has rules.
+     *
+     * @throws ProtocolException with the reason if the service cannot write that summary
+     */
+    SequencedMessage proposal(LoopbackDocument document, SummaryStore objects, SequencedMessage message)
+            throws ProtocolException;
 
     /** Returns the tickets of the batch that a message completes, if there is one. */
     List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message);

@@ -12,6 +12,7 @@ import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
@@ -254,9 +255,14 @@ final class LoopbackDocument {
 
     private SequencedMessage answer(SequencedMessage summarize) {
         int reference = summarize.referenceSequenceNumber();
-        Scribe.Answer refusal = service.rules == null ? null : service.rules.summarize(documentId, summarize);
-        Scribe.Answer answer = refusal != null ? refusal : scribe.summarize(summarize,
-                reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
+        Scribe.Answer answer;
+        try {
+            answer = scribe.summarize(service.rules == null ? summarize : service.rules.proposal(this, store, summarize),
+                    reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
+        } catch (ProtocolException e) {
+            answer = new Scribe.Answer(MessageType.SUMMARY_NACK, MessageBody.summaryNackContents(
+                    new MessageBody.SummaryNack(String.valueOf(e.getMessage()), summarize.sequenceNumber())));
+        }
         SequencedMessage response = record(sequencer.system(answer.type(), answer.contents(), service.timers.now()));
         if (answer.accepted()) {
             addVersion();

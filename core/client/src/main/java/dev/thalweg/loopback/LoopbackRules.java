@@ -4,13 +4,13 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.DocumentMessage;
-import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
@@ -61,12 +61,19 @@ final class LoopbackRules implements LoopbackChecks {
     }
 
     @Override
-    public Scribe.@Nullable Answer summarize(String documentId, SequencedMessage message) {
-        // Equal values can hide different merge state, so no comparison makes such a summary safe.
-        return rules.of(documentId).isEmpty() ? null
-                : new Scribe.Answer(MessageType.SUMMARY_NACK, MessageBody.summaryNackContents(
-                        new MessageBody.SummaryNack("a document with rules takes no summaries from clients",
-                                message.sequenceNumber())));
+    public SequencedMessage proposal(LoopbackDocument document, SummaryStore objects, SequencedMessage message)
+            throws ProtocolException {
+        if (rules.of(document.documentId).isEmpty()) {
+            return message;
+        }
+        StoredSummary latest = document.latestSummary();
+        Replica replica = Replica.load(types, document.documentId, latest);
+        SubstituteSummary.Parent parent = new SubstituteSummary.Parent(latest.handle(), replica.sequenceNumber(),
+                latest.tree());
+        while (replica.sequenceNumber() < message.referenceSequenceNumber()) {
+            replica.apply(document.log().get(replica.sequenceNumber()));
+        }
+        return SubstituteSummary.write(message, replica, parent, objects);
     }
 
     @Override

@@ -11,6 +11,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.rules.EditRule;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
@@ -40,6 +42,20 @@ class SummaryTest {
         assertThat(map(stored).text("header")).contains("24").doesNotContain("99");
         assertThat(report.written()).isPositive();
         assertThat(a.events(ContainerEvent.SummaryAcknowledged.class)).hasSize(1);
+        Rig.assertSame(a, s, rig.join());
+    }
+
+    @Test
+    void theServiceWritesTheRequestedSummariesOfADocumentWithRules() {
+        rig.service.rule(EditRule.of(DocumentType.of(Rig.SCHEMA), id -> true, edit -> {}));
+        Peer a = rig.create();
+        Peer s = rig.join(Rig.SUMMARIZER);
+        for (int level : new int[] {371, 482}) {
+            a.set("sluice", level);
+            rig.service.settle();
+            assertThat(summarize(s).handle()).isEqualTo(latest().handle());
+            assertThat(map(latest()).text("header")).contains(String.valueOf(level));
+        }
         Rig.assertSame(a, s, rig.join());
     }
 

@@ -72,7 +72,7 @@ final class DocumentSession implements Ordering.Results {
         this.locked = document.lockedAt() != StoredLock.NONE;
         this.lastMessage = document.lastMessage();
         this.gone = gone;
-        proposals = new ProposedSummaries(context, key, this.loop, ordering);
+        proposals = new ProposedSummaries(context, key, this.loop, ordering, this::isThalweg);
         summaries = new SummarySchedule(context, key, this.loop, ordering, this::tellThalweg);
         // Clients that were connected when the process crashed are still in the quorum.
         for (String clientId : document.sequencer().clients()) {
@@ -414,6 +414,11 @@ final class DocumentSession implements Ordering.Results {
 
     private void tell(Signal signal) {
         fanout.send(List.of(new Frame(ServerFrames.signal(signal))));
+    }
+
+    private boolean isThalweg(String clientId) {
+        Member member = members.get(clientId);
+        return member != null && SummarySchedule.understands(member.client());
     }
 
     private void tellThalweg(Signal signal) {

@@ -88,8 +88,7 @@ final class OwnSummary {
         }
         StagedObjects staged = new StagedObjects(context.replicas().store(), key);
         SummaryStore objects = new SummaryStore(staged);
-        String tree = objects.write(
-                replica.write(latest.sequenceNumber(), outline(objects, latest.commit().tree(), OPENED)), latest.id());
+        String tree = objects.write(replica.write(latest.sequenceNumber(), outline(objects, latest)), latest.id());
         int reference = document.sequenceNumber();
         RawJson contents = RawJson.of(new JsonString(MessageBody.summarizeContents(new MessageBody.Summarize(tree,
                 latest.id(), "Summary @" + reference, List.of(latest.id()))).toJson()));
@@ -136,7 +135,11 @@ final class OwnSummary {
                 .join();
     }
 
-    /* Returns the names and kinds of a tree's entries, without reading them. */
+    /** Returns the names and kinds of a summary's entries, without reading them. */
+    static SummaryNode.Tree outline(SummaryStore objects, Version summary) throws ProtocolException {
+        return outline(objects, summary.commit().tree(), OPENED);
+    }
+
     private static SummaryNode.Tree outline(SummaryStore objects, String tree, Set<String> opened)
             throws ProtocolException {
         SummaryBuilder outline = new SummaryBuilder();

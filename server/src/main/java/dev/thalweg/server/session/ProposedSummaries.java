@@ -1,16 +1,23 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaSummaries.Content;
+import dev.thalweg.container.internal.SubstituteSummary;
+import dev.thalweg.container.internal.SubstituteSummary.Parent;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.Version;
+import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +29,19 @@ final class ProposedSummaries {
     private final DocumentKey key;
     private final Loop loop;
     private final Ordering ordering;
+    private final Predicate<String> isThalweg;
     private final Deque<SequencedMessage> proposals = new ArrayDeque<>();
     private boolean busy;
     private boolean closed;
 
-    ProposedSummaries(SessionContext context, DocumentKey key, Loop loop, Ordering ordering) {
+    /** @param isThalweg whether a client id is that of a connected client of Thalweg */
+    ProposedSummaries(SessionContext context, DocumentKey key, Loop loop, Ordering ordering,
+            Predicate<String> isThalweg) {
         this.context = context;
         this.key = key;
         this.loop = loop;
         this.ordering = ordering;
+        this.isThalweg = isThalweg;
     }
 
     /** Adds summarize messages that are persisted. */
@@ -53,15 +64,47 @@ final class ProposedSummaries {
         SequencedMessage proposal = busy || closed ? null : proposals.poll();
         if (proposal != null) {
             busy = true;
-            work(proposal, () -> judge(proposal));
+            boolean ofThalweg = isThalweg.test(String.valueOf(proposal.clientId()));
+            work(proposal, () -> {
+                if (!context.replicas().summaries().reserved(key)) {
+                    judge(proposal);
+                } else if (ofThalweg) {
+                    substitute(proposal);
+                } else {
+                    // Fluid's clients would assume that the summary has their state of garbage collection.
+                    answer(proposal, Summaries.refusal(proposal,
+                            "the document has rules, so only the service writes its summaries"));
+                }
+            });
+        }
+    }
+
+    /* The document's own replica may be ahead of the proposal, so a temporary one is loaded. */
+    private void substitute(SequencedMessage proposal) throws StoreException {
+        StagedObjects staged = new StagedObjects(context.replicas().store(), key);
+        SummaryStore objects = new SummaryStore(staged);
+        SummaryVerdict verdict;
+        try {
+            Version latest = Version.latest(context.replicas().store(), key);
+            Replica replica = context.replicas().read(key, new HashMap<>(), proposal.referenceSequenceNumber());
+            verdict = latest == null || replica == null
+                    ? Summaries.refusal(proposal, "the document has no previous summary")
+                    : context.summaries().judge(key, staged, SubstituteSummary.write(proposal, replica,
+                            new Parent(latest.id(), latest.sequenceNumber(), OwnSummary.outline(objects, latest)),
+                            objects), context.now());
+        } catch (ProtocolException e) {
+            verdict = Summaries.refusal(proposal, String.valueOf(e.getMessage()));
+        }
+        if (verdict.commit() == null) {
+            answer(proposal, verdict);
+        } else {
+            store(proposal, verdict, null);
         }
     }
 
     private void judge(SequencedMessage proposal) throws StoreException, ProtocolException {
-        SummaryVerdict verdict = context.replicas().summaries().reserved(key)
-                ? Summaries.refusal(proposal, "the document has rules, so only the service writes its summaries")
-                : context.summaries().judge(key, new StagedObjects(context.replicas().store(), key), proposal,
-                        context.now());
+        SummaryVerdict verdict = context.summaries().judge(key, new StagedObjects(context.replicas().store(), key),
+                proposal, context.now());
         if (verdict.commit() == null) {
             answer(proposal, verdict);
             return;

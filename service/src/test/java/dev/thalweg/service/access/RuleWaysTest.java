@@ -18,6 +18,7 @@ import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.PhoenixServiceFactory;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
@@ -237,14 +238,26 @@ class RuleWaysTest {
     @Test
     void aSummaryOfAClient() throws Exception {
         String id = create();
-        Raw raw = new Raw(sockets(), id, ContainerServices.SUMMARIZER);
+        assertThat(proposeSummary(id, ContainerServices.SUMMARIZER)).contains("summaryAck");
+        assertThat(get(platform.<StoredSummary>ask(sockets().open(id)::latestSummary)).tree().toString())
+                .contains("_C").doesNotContain(WORD);
+    }
+
+    @Test
+    void aSummaryOfAnotherProgram() throws Exception {
+        Client other = new Client(ConnectionMode.WRITE, false, "summarizer", "another program", ADA, List.of());
+        assertThat(proposeSummary(create(), other)).contains("summaryNack", "service");
+    }
+
+    private static String proposeSummary(String id, Client as) {
+        Raw raw = new Raw(sockets(), id, as);
         String parent = get(client.versions(id)).get(0).id();
         String handle = get(platform.<String>ask(outcome -> sockets().open(id)
                 .uploadSummary(new SummaryBuilder().text("note", WORD).build(), parent, outcome)));
         raw.submit(List.of(new DocumentMessage(1, -1, MessageType.SUMMARIZE, RawJson.of(JsonObject.builder()
                 .put("handle", handle).put("head", parent).put("message", "")
                 .put("parents", JsonArray.ofStrings(List.of(parent))).build()), null, null)));
-        assertThat(raw.answer()).contains("summaryNack", "service");
+        return raw.answer();
     }
 
     /* Makes an attempt on a new document. It must be rejected with a reason, and leave no trace. */

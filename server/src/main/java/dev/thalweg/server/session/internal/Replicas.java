@@ -128,6 +128,12 @@ public final class Replicas {
     /** Does the same with the {@linkplain Replica.Source users of id sessions} that earlier replicas have seen. */
     public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers)
             throws StoreException, ProtocolException {
+        return read(document, sessionUsers, Integer.MAX_VALUE - 1);
+    }
+
+    /** Does the same with the latest summary and only the messages up to a sequence number. */
+    public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers, int last)
+            throws StoreException, ProtocolException {
         String latest = store.ref(document, document.documentId());
         if (latest == null) {
             return null;
@@ -140,7 +146,7 @@ public final class Replicas {
             Replica replica = load(new Replica.Source(document.documentId(),
                     new StoredSummary(latest, objects.readWithoutAttachments(commit.tree())), maxBytes(),
                     sessionUsers));
-            follow(document, replica, Integer.MAX_VALUE - 1);
+            follow(document, replica, last);
             return replica;
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + latest + " of " + document, e);
