@@ -188,7 +188,8 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
     readonly initialize?: (initialObjects: InitialObjects<S>) => void;
     /**
      * Adds the objects of the schema that an existing document lacks, as empty ones. Clients that do so concurrently receive the
-     * same objects. If one is missing, the promise rejects with status 422 in a read-only client, and with 0 without a connection.
+     * same objects. If this client cannot add one, for example because the document is locked, it is empty and
+     * {@link Container.canEdit} is false until any client has added it. The event `channelAttached` announces that.
      */
     readonly addMissing?: boolean;
     /**
@@ -618,7 +619,10 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * document by edits that are sent after it is unlocked.
      */
     readonly locked: boolean;
-    /** Whether the user may edit an initial object: the document is not {@link readOnly}, and the token is not limited to others. */
+    /**
+     * Whether the user may edit an initial object: the document has it and is not {@link readOnly}, and neither the token nor a
+     * lock limits edits to others.
+     */
     canEdit(part: string): boolean;
     /**
      * Adds a listener for edits that the service has rejected. They are no longer in the document, the store and the undo stack

@@ -43,8 +43,14 @@ bob.session.onReadOnlyChanged((readOnly) => changes.notes.push(readOnly));
 bob.board.onReadOnlyChanged(() => changes.board.push("removed"))();
 assert.deepEqual([bob.readOnlyAtFirst, bob.session.readOnly], [true, true]);
 assert.throws(() => bob.board.initialObjects.map.set("title", "mine"), /read-only/);
-await assert.rejects(new ThalwegClient(bob.own).open("board", { initialObjects: { more: SharedMap } }, { addMissing: true }),
-    { status: 422, message: /more, which a read-only client cannot add/ });
+const grown = { initialObjects: { more: SharedMap } };
+const viewed = await new ThalwegClient(bob.own).open("board", grown, { addMissing: true });
+const { more } = viewed.initialObjects;
+assert.equal(more.size, 0);
+const extended = await new ThalwegClient(ada.own).open("board", grown, { addMissing: true });
+extended.initialObjects.more.set("added", true);
+await until(() => more.get("added") === true);
+await Promise.all([viewed.close(), extended.close()]);
 bob.session.setPresence("cursors", "bob", 0);
 await until(() => ada.session.presence("cursors").bob === 0);
 console.log("viewer");

@@ -75,7 +75,7 @@ export function collaborativeText(text: Text): CollaborativeText {
 interface Parts {
     readonly initialObjects?: object;
     canEdit?(part: string): boolean;
-    on(event: "connected", listener: () => void): () => void;
+    on(event: "connected" | "channelAttached", listener: () => void): () => void;
 }
 
 /** Returns a function that tells whether an editor must refuse edits at present. */
@@ -134,8 +134,10 @@ export class Binding {
         if (container) {
             // A closed document refuses edits, although the user's rights have not changed.
             this.#ends.push(container.on("closed", () => editor.readOnlyChanged()));
-            // A new token can be limited to other parts.
-            this.#ends.push((container as unknown as Parts).on("connected", () => editor.readOnlyChanged()));
+            // A new token can be limited to other parts, and a missing part can be added.
+            for (const event of ["connected", "channelAttached"] as const) {
+                this.#ends.push((container as unknown as Parts).on(event, () => editor.readOnlyChanged()));
+            }
         }
         this.#listen("compositionstart", () => {
             this.#composed = false;

@@ -281,6 +281,8 @@ final class ContainerDocument<T> extends SharedDocument<T> {
                     answer.succeeded(null);
                 }
             }
+            // A missing part may have been added, which can be edited now.
+            case ContainerEvent.ChannelAttached attached -> changed();
             case ContainerEvent.Closed closed -> {
                 if (!ended() && !closingStore) {
                     if (closed.failure().code() == UNAUTHORIZED || closed.failure().code() == FORBIDDEN) {

@@ -29,13 +29,15 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     /** A restored operation that another client has sent in another form, and the batch that had it. */
     private record Sent(PendingOp.Edit edit, PendingBatch batch) {}
 
+    /** Whether it is the placeholder of an initial object that the document lacks, see {@link InitialObjects}. */
+    boolean missing;
     private final Container container;
-    private final String dataStoreId;
+    private String dataStoreId;
     private final String id;
     private final ChannelAttributes attributes;
     private final @Nullable SharedObject<?, ?> object;
     private final SummaryNode.@Nullable Tree unread;
-    private final String prefix;
+    private String prefix;
     private final @Nullable RepeatingKernel repeating;
     private @Nullable ArrayDeque<Sent> sent;
     private @Nullable ProtocolException quarantine;
@@ -75,6 +77,15 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         if (repeating != null) {
             repeating.keepCancelledEdits(container.submissions::withhold);
         }
+    }
+
+    /** Makes a placeholder the channel that another one has been so far. */
+    void takePlaceOf(Channel added) {
+        missing = false;
+        dataStoreId = added.dataStoreId;
+        prefix = added.prefix;
+        attachedAt(added.attachedAt);
+        remoteAt = added.remoteAt;
     }
 
     String id() {
@@ -289,15 +300,15 @@ final class Channel implements ChannelHost, PendingOp.Owner {
 
     @Override
     public boolean writable() {
-        return quarantine == null && container.writable();
+        return quarantine == null && !missing && container.writable();
     }
 
     @Override
     public void requireWritable() {
         container.requireWritable();
-        if (quarantine != null) {
+        if (quarantine != null || missing) {
             throw new IllegalStateException("channel " + (object == null ? path() : ChannelDriver.name(object))
-                    + " does not accept edits: " + quarantine);
+                    + " does not accept edits: " + (missing ? "it has not been added to the document" : quarantine));
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,7 @@ public final class Container {
     /** Null unless the container is kept in a store on the device. */
     @Nullable
     StoreHooks store;
-    private final Map<String, Channel> objects = new LinkedHashMap<>();
+    final InitialObjects initial = new InitialObjects(this);
     private final Attaching attaching = new Attaching(this);
     private @Nullable Runnable replace;
     private @Nullable DocumentService service;
@@ -155,7 +154,7 @@ public final class Container {
      * @throws IllegalArgumentException if the document has no initial object with this key, or one of another type
      */
     public <C extends SharedObject<?, ?>> C object(String key, ChannelType<C> type) {
-        return Loader.typed(objects.get(key), "initial object " + key, type);
+        return Loader.typed(initial.all().get(key), "initial object " + key, type);
     }
 
     /**
@@ -171,7 +170,7 @@ public final class Container {
     /** Returns a copy of the initial objects by key, without those of unknown types. */
     public Map<String, SharedObject<?, ?>> initialObjects() {
         Map<String, SharedObject<?, ?>> known = new LinkedHashMap<>();
-        objects.forEach((key, channel) -> {
+        initial.all().forEach((key, channel) -> {
             SharedObject<?, ?> object = channel.object();
             if (object != null) {
                 known.put(key, object);
@@ -408,9 +407,12 @@ public final class Container {
         return Scopes.contain(connection.scopes, WriteScopes.LOCKED);
     }
 
-    /** Returns whether the client may edit an initial object, and what that refers to. A rule may still reject an edit. */
+    /**
+     * Returns whether the client may edit an initial object, and what that refers to. That is false while the document
+     * {@linkplain ContainerSchema#addMissing lacks} it. A rule may still reject an edit.
+     */
     public boolean canEdit(String part) {
-        return writable() && WriteScopes.allow(connection.scopes, part);
+        return writable() && WriteScopes.allow(connection.scopes, part) && !initial.lacks(part);
     }
 
     /** Adds a listener that receives the new value whenever {@link #readOnly} changes. */
@@ -546,15 +548,6 @@ public final class Container {
         if (loading != null) {
             deltas.catchUp(logTail);
         }
-    }
-
-    void initialObject(String key, Channel channel) {
-        objects.putIfAbsent(key, channel);
-    }
-
-    /** Returns the keys of the initial objects, also of those with unknown types. */
-    Set<String> initialKeys() {
-        return objects.keySet();
     }
 
     /** Returns whether edits are accepted. */

@@ -21,8 +21,11 @@ public final class ContainerSchema {
 
     /**
      * Returns a copy with which loading a document adds the objects that it lacks, as empty ones. Clients that do so
-     * concurrently receive the same objects. Loading then waits for the service; if an object is missing, it fails with
-     * code 422 in a read-only client, and with code 0 without a connection.
+     * concurrently receive the same objects. Loading waits for that.
+     *
+     * <p>A client may be unable to add an object: it may not write, it has no connection, or a rule rejects the object.
+     * Loading succeeds then, too. The object is empty, and {@linkplain Container#canEdit accepts no edits} until any client
+     * has added it. {@link ContainerEvent.ChannelAttached} announces that.
      */
     public ContainerSchema addMissing() {
         return new ContainerSchema(objects, true);

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A data store: a group of channels with a common id. Its purpose is defined by the programs that use it. */
 final class DataStore {
+    /** Whether this client has created it for a missing initial object, without an edit of the application. */
+    boolean addsPart;
     private final String id;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
     private String component;

@@ -106,7 +106,7 @@ final class DataStores implements PendingOp.Owner {
         if (store != null && !aliases.containsKey(alias)) {
             aliases.put(alias, store.id());
             store.makeRoot(sequenceNumber);
-            InitialObjects.aliased(container, alias, store);
+            container.initial.aliased(alias, store);
         }
     }
 
@@ -249,6 +249,14 @@ final class DataStores implements PendingOp.Owner {
     void remove(DataStore store) {
         stores.remove(store.id());
         store.channels().values().forEach(this::remove);
+    }
+
+    /** Puts the placeholder of an initial object in the place of the channel that was added for it. */
+    void replace(DataStore store, Channel added, Channel placeholder) {
+        stores.remove(placeholder.dataStoreId());
+        creationRolledBack(added);
+        placeholder.takePlaceOf(added);
+        store.add(placeholder);
     }
 
     private void creationRolledBack(Channel channel) {

@@ -65,7 +65,7 @@ public final class DocumentVersions {
     /**
      * Opens the state after the message with a sequence number. The container is read-only and never connects.
      *
-     * @param schema  see {@link Container#load}. With {@link ContainerSchema#addMissing}, missing objects are empty
+     * @param schema  see {@link Container#load}
      * @param outcome fails like {@link Container#load}, with code 410 if that state has been deleted, and with code 400
      *                if the document has not reached it
      */

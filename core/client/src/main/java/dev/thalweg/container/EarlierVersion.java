@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * version; the service is asked for those that are missing between them.
  */
 final class EarlierVersion implements DocumentService {
-    /** Whether it is a point in the history, in which the parts that were added later are empty. */
-    final boolean point;
-
+    /* Whether it is a point in the history. */
+    private final boolean point;
     private final DocumentService document;
     /* Null for the latest state. */
     private final @Nullable String version;

@@ -61,7 +61,7 @@ final class Loader {
                 ChannelAttributes.of(RootDirectory.TYPE, "0.1"), null, directory, 0));
         index = 0;
         for (Map.Entry<String, ChannelType<?>> object : schema.objects().entrySet()) {
-            container.initialObject(object.getKey(), container.stores.create(root,
+            container.initial.add(object.getKey(), container.stores.create(root,
                     DocumentFormat.initialChannelId(index++), object.getValue(), 0));
         }
         container.parts.metadata
@@ -163,7 +163,7 @@ final class Loader {
                     @Override
                     public void succeeded(Container opened) {
                         prepared.cancel();
-                        InitialObjects.complete(opened, true, outcome);
+                        PartAdditions.complete(opened, true, outcome);
                     }
 
                     /* The messages no longer follow the summary that was read. */
@@ -194,11 +194,11 @@ final class Loader {
             for (Map.Entry<String, String> entry : RootDirectory.read(root.unread()).entrySet()) {
                 Channel channel = container.stores.resolve(entry.getValue());
                 if (channel != null) {
-                    container.initialObject(entry.getKey(), channel);
+                    container.initial.add(entry.getKey(), channel);
                 }
             }
         }
         container.stores.aliases()
-                .forEach((alias, id) -> InitialObjects.aliased(container, alias, container.stores.all().get(id)));
+                .forEach((alias, id) -> container.initial.aliased(alias, container.stores.all().get(id)));
     }
 }

@@ -33,6 +33,7 @@ sealed interface PendingOp {
     /** Returns whether it is no edit of the application, which therefore does not receive it if it cannot be sent. */
     default boolean automatic() {
         return this instanceof Allocate || this instanceof Edit edit && edit.operation().automatic()
+                || this instanceof Alias || this instanceof AttachStore attach && attach.store().addsPart
                 || this instanceof Stored stored && stored.operation().automatic;
     }
 

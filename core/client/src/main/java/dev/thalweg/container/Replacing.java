@@ -63,11 +63,11 @@ final class Replacing implements PendingOp.Owner {
                         restored |= previous.deltas.diverged();
                         recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
                         expected.replaceAll((channel, snapshot) -> null);
+                        container.schema = previous.schema;
                         if (!recreated) {
                             // A backup that was restored may be older than an initial object.
-                            InitialObjects.addMissing(container, previous.schema);
+                            PartAdditions.follow(container);
                         }
-                        container.schema = previous.schema;
                         events = container.subscribe(event -> on(container, event));
                         forwarding = container.onRejectedEdit(edit -> previous.submissions.reject(edit, 0));
                         advance();

@@ -38,6 +38,7 @@ final class Restoring {
                 stores.attach(envelope.require("contents"), unsequenced);
                 DataStore store = Objects.requireNonNull(stores.all().get(path.substring(1)));
                 store.channels().values().forEach(Channel::attachWithStore);
+                store.addsPart = operation.automatic;
                 submissions.submit(new PendingOp.AttachStore(stores, store, text));
             } else {
                 stores.process(envelope.require("contents"), unsequenced);

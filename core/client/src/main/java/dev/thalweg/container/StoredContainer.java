@@ -352,6 +352,7 @@ public final class StoredContainer {
                         unsent.add(UnsentEdit.of(edit, StoredBatches.NOT_REPEATED));
                     }
                 });
+                PartAdditions.follow(container());
                 if (connect) {
                     container().connect();
                 }

@@ -213,7 +213,7 @@ final class StoredOpening {
             }
             StoredContainer stored = new StoredContainer(this, own, taken, copy, restored.container, restored);
             restored.container.connect();
-            InitialObjects.complete(restored.container, false, new Outcome<>() {
+            PartAdditions.complete(restored.container, false, new Outcome<>() {
                 @Override
                 public void succeeded(Container container) {
                     outcome.succeeded(stored);

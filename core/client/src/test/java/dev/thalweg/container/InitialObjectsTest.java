@@ -113,20 +113,30 @@ class InitialObjectsTest {
         assertThat(failure(ContainerServices.WRITER, SECOND)).isEqualTo(Failure.permanent(422, "document "
                 + rig.documentId
                 + ": there is no initial object likes; it has gauges, sandbags; addMissing adds objects"));
-        assertThat(failure(ContainerServices.READER, SECOND.addMissing())).isEqualTo(Failure.permanent(422, "document "
-                + rig.documentId + " lacks the initial object likes, notes/2, which a read-only client cannot add"));
         assertThat(failure(ContainerServices.WRITER, ContainerSchema.builder().object("likes", SharedCounter.TYPE)
                 .object("gauges", SharedCounter.TYPE).build().addMissing()).message()).contains("gauges is of type");
+        assertThat(rig.operations()).isEmpty();
+    }
 
+    @Test
+    void aClientWithoutAConnectionAddsTheObjectsLater() {
+        rig.create();
         LoopbackLink link = rig.service.link();
         for (int i = 0; i < rig.options.loadAttempts(); i++) {
             link.failNextConnect(Failure.temporary(0, "no route"));
         }
-        RecordedOutcome<Container> offline = load(link, ContainerServices.WRITER, SECOND.addMissing());
+        List<Container> opened = new ArrayList<>();
+        List<Boolean> couldEdit = new ArrayList<>();
+        Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, SECOND.addMissing(),
+                Outcome.then(new RecordedOutcome<>(), container -> {
+                    opened.add(container);
+                    couldEdit.add(container.canEdit("likes"));
+                }));
         rig.service.advance(120_000);
-        assertThat(offline.requireFailure().retryable()).isTrue();
-        assertThat(offline.requireFailure().message()).contains("likes", "without a connection: no route");
-        assertThat(rig.operations()).isEmpty();
+        assertThat(couldEdit).containsExactly(false);
+        assertThat(opened).singleElement().satisfies(container -> likes(container).increment(2));
+        rig.service.settle();
+        assertThat(likes(rig.load(ContainerServices.READER, SECOND).container).value()).isEqualTo(2);
     }
 
     @Test

@@ -55,10 +55,20 @@ class StoredSchemaTest {
     }
 
     @Test
-    void aMissingObjectNeedsAConnectionOnce() {
-        Program offline = device.start(false);
+    void aMissingObjectIsEmptyUntilThereIsAConnection() {
+        Program program = device.start(false);
         rig.service.advance(60_000);
-        assertThat(offline.opened.requireFailure().message()).contains("likes", "without a connection");
+        SharedCounter likes = likes(program.container());
+        assertThat(map(program.container()).has("unsent")).isTrue();
+        assertThat(program.container().canEdit("likes")).isFalse();
+        program.link.restore();
+        rig.service.advance(60_000);
+        likes.increment(4);
+        assertServiceHas(4);
+    }
+
+    @Test
+    void anAddedObjectIsEditedOffline() {
         open().kill();
         Program next = device.open(false);
         likes(next.container()).increment(2);

@@ -2,7 +2,6 @@ package dev.thalweg.service.retention;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.counter.SharedCounter;
@@ -62,8 +61,8 @@ class AddedPartsTest {
             long likes = client.openVersion("board", versions.getFirst().id(), SECOND).get(60, SECONDS)
                     .read(SharedCounter::value);
             assertThat(likes).isPositive();
-            assertThatThrownBy(() -> client.openVersion("board", versions.getLast().id(), SECOND).get(60, SECONDS))
-                    .hasMessageContaining("lacks the initial object likes");
+            assertThat(client.openVersion("board", versions.getLast().id(), SECOND).get(60, SECONDS)
+                    .<Long>read(SharedCounter::value)).isZero();
             client.copy("board", versions.getFirst().id(), "copy").get(60, SECONDS);
             assertThat(client.open("copy", SECOND).get(60, SECONDS).<Long>read(SharedCounter::value)).isPositive();
         }
