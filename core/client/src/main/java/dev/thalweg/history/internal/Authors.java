@@ -13,6 +13,8 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The users of operations. An operation names only its connection, whose user is in the message that it joined with. */
@@ -24,7 +26,8 @@ public final class Authors {
 
     private final Map<String, Author> byClient = new HashMap<>();
 
-    Authors() {}
+    /** Creates one that knows no client. */
+    public Authors() {}
 
     /** Returns the claim {@code user} of a token as the history shows it: only the id and the name, both as strings. */
     public static JsonObject user(JsonObject claim) {
@@ -41,10 +44,32 @@ public final class Authors {
     }
 
     /** Learns the client of a message if it is a join. */
-    void note(SequencedMessage message) throws ProtocolException {
+    public void note(SequencedMessage message) throws ProtocolException {
         if (message.type() == MessageType.JOIN && message.body() instanceof MessageBody.Join join) {
             add(join.clientId(), join.client());
         }
+    }
+
+    /** Learns the clients of a summary. */
+    public void note(ProtocolState state) {
+        state.members().forEach(member -> add(member.clientId(), member.client()));
+    }
+
+    /** Returns whether all of these clients have been noted. */
+    public boolean knows(Set<String> clientIds) {
+        return byClient.keySet().containsAll(clientIds);
+    }
+
+    /** Returns the sorted ids of the users of those clients that have been noted. */
+    public Set<String> userIds(Set<String> clientIds) {
+        Set<String> ids = new TreeSet<>();
+        for (String clientId : clientIds) {
+            Author author = byClient.get(clientId);
+            if (author != null) {
+                ids.add(text(author.user().get("id")));
+            }
+        }
+        return ids;
     }
 
     private void add(String clientId, Client client) {
@@ -62,9 +87,7 @@ public final class Authors {
         if (!byClient.containsKey(clientId)) {
             // A join before the summary may have been deleted.
             Base base = source.base(point);
-            for (ProtocolState.Member member : source.state(base.commit()).members()) {
-                add(member.clientId(), member.client());
-            }
+            note(source.state(base.commit()));
             if (!byClient.containsKey(clientId)) {
                 for (SequencedMessage message : source.joins(base.point(), point)) {
                     note(message);

@@ -15,6 +15,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.SummaryStore;
 import java.util.HashMap;
@@ -31,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class Replicas {
     /** The data structures that the service knows. */
     public static final ChannelTypes TYPES = ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new));
-
-    private static final int PAGE = 2000;
-    private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
 
     private record Kept(Replica replica, long bytes) {}
 
@@ -82,14 +80,11 @@ public final class Replicas {
     /** Returns whether the log of a document has an operation after a sequence number. Blocks. */
     public boolean editedAfter(DocumentKey document, int sequenceNumber) throws StoreException, ProtocolException {
         // The first message is usually an operation.
-        List<LoggedMessage> page = store.page(document, sequenceNumber, Integer.MAX_VALUE, 16, PAGE_CHARACTERS);
-        while (!page.isEmpty()) {
-            for (LoggedMessage message : page) {
-                if (!message.shapesQuorum() && message.read().type() == MessageType.OP) {
-                    return true;
-                }
+        LogReader log = new LogReader(store, document, sequenceNumber, LogReader.END).firstPage(16);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            if (!message.shapesQuorum() && message.read().type() == MessageType.OP) {
+                return true;
             }
-            page = store.page(document, page.getLast().sequenceNumber(), Integer.MAX_VALUE, PAGE, PAGE_CHARACTERS);
         }
         return false;
     }
@@ -128,7 +123,7 @@ public final class Replicas {
     /** Does the same with the {@linkplain Replica.Source users of id sessions} that earlier replicas have seen. */
     public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers)
             throws StoreException, ProtocolException {
-        return read(document, sessionUsers, Integer.MAX_VALUE - 1);
+        return read(document, sessionUsers, LogReader.END);
     }
 
     /** Does the same with the latest summary and only the messages up to a sequence number. */
@@ -166,23 +161,20 @@ public final class Replicas {
 
     /** Applies the stored messages up to a sequence number to a temporary replica. Blocks. */
     public void follow(DocumentKey document, Replica replica, int last) throws StoreException, ProtocolException {
-        List<LoggedMessage> page;
-        do {
-            page = store.page(document, replica.sequenceNumber(), last + 1, PAGE, PAGE_CHARACTERS);
-            for (LoggedMessage message : page) {
-                if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
-                    throw new ProtocolException("the log has a gap after " + replica.sequenceNumber());
-                }
-                Replica.Problem problem = replica.apply(message.read());
-                if (problem != null && problem.kind() == Replica.Problem.Kind.DUPLICATE) {
-                    // It has closed the replica, as it closes every client.
-                    throw new ProtocolException(problem.reason());
-                }
-                if (replica.bytes() > maxBytes()) {
-                    throw new Replica.TooLarge(replica.bytes(), maxBytes());
-                }
+        LogReader log = new LogReader(store, document, replica.sequenceNumber(), last);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
+                throw new ProtocolException("the log has a gap after " + replica.sequenceNumber());
             }
-        } while (!page.isEmpty());
+            Replica.Problem problem = replica.apply(message.read());
+            if (problem != null && problem.kind() == Replica.Problem.Kind.DUPLICATE) {
+                // It has closed the replica, as it closes every client.
+                throw new ProtocolException(problem.reason());
+            }
+            if (replica.bytes() > maxBytes()) {
+                throw new Replica.TooLarge(replica.bytes(), maxBytes());
+            }
+        }
     }
 
     /** Returns the replica of an owner, or null if it has none or it was evicted. */

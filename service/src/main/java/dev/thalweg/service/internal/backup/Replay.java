@@ -13,12 +13,12 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.ProtocolTracker;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads a summary and applies the later operations as clients do, until one of them damages the document. */
 final class Replay {
-    private static final int PAGE = 2000;
-    private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
     /** The index that stands for all operations of a message. */
     private static final int ALL = -1;
 
@@ -119,23 +117,18 @@ final class Replay {
     @Nullable
     Fault run(Set<Position> without) throws StoreException, ProtocolException {
         omitted = without;
-        while (true) {
-            List<LoggedMessage> page = store.page(document, replica.sequenceNumber(), Integer.MAX_VALUE, PAGE,
-                    PAGE_CHARACTERS);
-            if (page.isEmpty()) {
-                return null;
+        LogReader log = new LogReader(store, document, replica.sequenceNumber(), LogReader.END);
+        for (LoggedMessage logged = log.next(); logged != null; logged = log.next()) {
+            SequencedMessage message = logged.read();
+            if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
+                throw new ProtocolException("the operation " + (replica.sequenceNumber() + 1) + " is missing");
             }
-            for (LoggedMessage logged : page) {
-                SequencedMessage message = logged.read();
-                if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
-                    throw new ProtocolException("the operation " + (replica.sequenceNumber() + 1) + " is missing");
-                }
-                Fault fault = apply(message);
-                if (fault != null) {
-                    return fault;
-                }
+            Fault fault = apply(message);
+            if (fault != null) {
+                return fault;
             }
         }
+        return null;
     }
 
     private @Nullable Fault apply(SequencedMessage message) throws ProtocolException {

@@ -11,6 +11,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.storage.GitTree;
@@ -25,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class StoredHistory implements HistorySource<StoreException> {
     /** The time after which a request reads nothing more. */
     static final int MAX_SECONDS = 20;
-
-    private static final int PAGE = 2000;
-    private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
 
     private final DocumentStore store;
     private final DocumentKey key;
@@ -69,8 +67,8 @@ final class StoredHistory implements HistorySource<StoreException> {
     private List<Base> bases() throws StoreException, ProtocolException, HistoryException {
         if (bases == null) {
             List<Base> all = chains.of(key, header.created(), this);
-            List<LoggedMessage> first = store.page(key, -1, Integer.MAX_VALUE, 1, 1);
-            int complete = first.isEmpty() ? head() : first.getFirst().sequenceNumber() - 1;
+            LoggedMessage first = new LogReader(store, key, -1, LogReader.END).firstPage(1).next();
+            int complete = first == null ? head() : first.sequenceNumber() - 1;
             int oldest = 0;
             // Retention deletes messages before the summaries that need them.
             while (oldest < all.size() - 1 && all.get(oldest).point() < complete) {
@@ -95,7 +93,7 @@ final class StoredHistory implements HistorySource<StoreException> {
     public List<SequencedMessage> messages(int after, int last)
             throws StoreException, ProtocolException, HistoryException {
         requireTime();
-        return read(store.page(key, after, last + 1, Math.min(PAGE, last - after), PAGE_CHARACTERS));
+        return read(new LogReader(store, key, after, last).nextPage());
     }
 
     @Override
