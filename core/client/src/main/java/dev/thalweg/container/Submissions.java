@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.BatchOrder;
+import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.json.JsonObject;
@@ -89,16 +90,16 @@ final class Submissions implements BatchOrder {
         int limit = packs ? MAX_PACKED_BYTES : MAX_BATCH_BYTES;
         int most = Outbox.bytes(envelope);
         if (!packs && most > maxMessageSize && OutboundMessage.characters(envelope) > maxMessageSize) {
-            throw new IllegalArgumentException(
+            throw new EditTooLarge(
                     "the operation needs a message of " + OutboundMessage.characters(envelope)
                             + " characters, but the service accepts at most " + maxMessageSize);
         }
         if (most > limit && OutboundMessage.bytes(envelope) > limit) {
-            throw new IllegalArgumentException("the operation needs a message of " + OutboundMessage.bytes(envelope)
+            throw new EditTooLarge("the operation needs a message of " + OutboundMessage.bytes(envelope)
                     + " bytes, but the limit is " + limit);
         }
         if (outbox.inBatch() && outbox.bytes() + most > limit) {
-            throw new IllegalArgumentException("the batch needs " + (outbox.bytes() + most)
+            throw new EditTooLarge("the batch needs " + (outbox.bytes() + most)
                     + " bytes with this operation, but the limit is " + limit);
         }
     }

@@ -8,6 +8,7 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Recipients;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.http.internal.quota.TokenBucket;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
@@ -86,6 +87,11 @@ public final class DocumentClient {
         }
         if (asking || connection != null) {
             refuse(new ConnectError(400, "This connection already has a document"));
+            return;
+        }
+        if (Restorer.CLIENT_TYPE.equals(request.client().type())) {
+            // Every restore of the document would wait for this client.
+            refuse(new ConnectError(400, "The client type '" + Restorer.CLIENT_TYPE + "' is reserved for the service"));
             return;
         }
         switch (context.tokens().forDocument(request.token(), request.tenantId(), request.documentId())) {

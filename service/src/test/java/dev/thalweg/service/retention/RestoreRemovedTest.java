@@ -90,6 +90,10 @@ class RestoreRemovedTest {
             SharedDocument<Container> trip = get(ada.open("trip", TYPE));
             assertThat(trip.<JsonObject>read(RestoreRemovedTest::content)).isEqualTo(named);
             assertThat(get(trip.readBlob(photo))).isEqualTo(PHOTO);
+
+            int restored = trip.sequenceNumber();
+            int repeated = get(ada.restore("trip", version.sequenceNumber())).sequenceNumber();
+            assertThat(get(ada.changes("trip", restored, repeated))).as("a repetition").isEmpty();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.storage.ProtocolState;
 import java.util.List;
 
@@ -15,7 +16,7 @@ import java.util.List;
  */
 public interface HistorySource<X extends Exception> {
     /** The type of the client that makes the edit of a restore. */
-    String RESTORE = "restore";
+    String RESTORE = Restorer.CLIENT_TYPE;
 
     /**
      * A stored summary.

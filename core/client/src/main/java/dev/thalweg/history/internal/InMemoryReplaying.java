@@ -29,7 +29,7 @@ public record InMemoryReplaying(ChannelTypes types, Timers timers, Ids ids) impl
         } else {
             Restorer.run(new ContainerServices(call.service(), timers, ids, types, ContainerOptions.DEFAULT,
                     Replay.RESTORER.granted(call.user(), Scopes.ALL)), replay.restore(call.arguments()),
-                    RESTORE_MILLIS, outcome);
+                    RESTORE_MILLIS, cause -> {}, outcome);
         }
     }
 }

@@ -80,7 +80,8 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     public Restorer.Request restore(JsonObject arguments) throws X, ProtocolException, HistoryException {
         int point = Points.read(source, arguments, "sequenceNumber");
         List<String> parts = arguments.has("parts") ? arguments.array("parts").strings() : null;
-        return new Restorer.Request(documentId, replicaAt(point), new RestoreLog(this, point), parts);
+        Replica earlier = replicaAt(point);
+        return new Restorer.Request(documentId, earlier, new RestoreLog<>(this, earlier), parts);
     }
 
     /** Answers the request for a page of the edits between two points. */
@@ -160,7 +161,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         }
     }
 
-    private static HistoryException unreadable(Exception cause) {
+    static HistoryException unreadable(Exception cause) {
         return new HistoryException(UNPROCESSABLE, "The service cannot read the document: " + cause.getMessage());
     }
 }

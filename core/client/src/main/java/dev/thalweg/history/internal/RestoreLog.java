@@ -1,27 +1,71 @@
 package dev.thalweg.history.internal;
 
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.restore.internal.Lineage;
 import dev.thalweg.restore.internal.Restorer;
 import org.jspecify.annotations.Nullable;
 
-/** The messages after the point of a restore. Without them, it recognizes nodes, rows and columns by their content. */
-record RestoreLog(Replay<?> replay, int point) implements Restorer.Log {
-    @Override
-    public @Nullable Replica load() {
-        try {
-            return point < replay.source().oldest() ? null : replay.replicaAt(point);
-        } catch (Exception unavailable) {
-            return null;
+/**
+ * Follows the messages after the point of a restore. If they have been deleted or exceed a limit, the restore goes on
+ * without them and says so. Every other failure ends it.
+ */
+final class RestoreLog<X extends Exception> implements Restorer.Log {
+    private static final String DELETED = "the operations since the point have been deleted";
+
+    private final Replay<X> replay;
+    private @Nullable Replica follower;
+    private Lineage lineage = Lineage.empty();
+
+    /** Follows what is stored now, so that little is left to do while other restores wait. */
+    RestoreLog(Replay<X> replay, Replica earlier) throws X, HistoryException {
+        this.replay = replay;
+        if (!Lineage.isNeeded(earlier.container())) {
+            return;
         }
+        try {
+            if (earlier.sequenceNumber() < replay.source().oldest()) {
+                giveUp(DELETED);
+                return;
+            }
+            Replica second = replay.replicaAt(earlier.sequenceNumber());
+            follower = second;
+            lineage = Lineage.of(earlier.container(), second);
+        } catch (HistoryException e) {
+            giveUp(e);
+        } catch (ProtocolException e) {
+            throw Replay.unreadable(e);
+        }
+        var unused = follow(replay.source().head());
     }
 
     @Override
-    public boolean follow(Replica replica, int sequenceNumber) {
+    public Lineage follow(int sequenceNumber) throws X, HistoryException {
         try {
-            replay.follow(replica, sequenceNumber);
-            return true;
-        } catch (Exception unavailable) {
-            return false;
+            if (follower != null) {
+                replay.follow(follower, sequenceNumber);
+            }
+        } catch (HistoryException e) {
+            giveUp(e);
+        } catch (Replica.TooLarge e) {
+            // The estimate grows with each operation, so this also happens to documents that clients open easily.
+            giveUp("the operations since the point need too much memory");
+        } catch (ProtocolException e) {
+            throw Replay.unreadable(e);
         }
+        return lineage;
+    }
+
+    private void giveUp(HistoryException cause) throws HistoryException {
+        giveUp(switch (cause.status()) {
+            case 410 -> DELETED;
+            case 503 -> "the operations since the point could not be read in time";
+            default -> throw cause;
+        });
+    }
+
+    private void giveUp(String reason) {
+        follower = null;
+        lineage = Lineage.unknown(reason);
     }
 }

@@ -121,8 +121,8 @@ final class Alignment {
         return i == before.length || i > 0 && before[i - 1] >= before[i];
     }
 
-    /* Matches elements that occur once in both ranges, as patience diff does, and returns whether there are any. */
-    private boolean matchUnique(Gap gap) {
+    /** Matches elements that occur once in both ranges, as patience diff does, and returns whether there are any. */
+    boolean matchUnique(Gap gap) {
         Map<Integer, Integer> own = unique(one, gap.from(), gap.to());
         Map<Integer, Integer> others = unique(other, gap.otherFrom(), gap.otherTo());
         int[] candidates = new int[gap.to() - gap.from()];

@@ -5,6 +5,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
@@ -17,6 +18,7 @@ import dev.thalweg.protocol.MessageType;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  * other clients, so rules, limited tokens, locks and the history treat its one batch like any other edit.
  */
 public final class Restorer {
-    /** The stored messages of the document. */
-    public interface Log {
-        /** Returns a second replica in the earlier state, or null if there can be none. */
-        @Nullable
-        Replica load();
+    /** The type of its client. */
+    public static final String CLIENT_TYPE = "restore";
 
-        /** Applies the messages up to a sequence number, and returns false if they are deleted or take too long. */
-        boolean follow(Replica replica, int sequenceNumber);
+    /** The stored messages after the earlier state. */
+    @FunctionalInterface
+    public interface Log {
+        /** Returns what has become of the earlier state up to a sequence number. An exception ends the restore. */
+        Lineage follow(int sequenceNumber) throws Exception;
     }
 
     /**
@@ -45,17 +47,23 @@ public final class Restorer {
     private final Request request;
     private final Container container;
     private final Timers timers;
+    private final Turn turn;
+    private final Consumer<Exception> errors;
     private final Outcome<JsonObject> outcome;
     private @Nullable List<String> omitted;
     private int sequenceNumber;
     private boolean started;
+    private boolean attached;
     private boolean done;
 
-    private Restorer(Request request, Container container, Timers timers, Outcome<JsonObject> outcome) {
+    private Restorer(Request request, Container container, Timers timers, Consumer<Exception> errors,
+            Outcome<JsonObject> outcome) {
         this.request = request;
         this.container = container;
         this.timers = timers;
+        this.errors = errors;
         this.outcome = outcome;
+        turn = new Turn(container);
     }
 
     /**
@@ -63,16 +71,17 @@ public final class Restorer {
      *
      * @param services     those of a client of the user that knows all data structures and writes no summaries
      * @param limitMillis the time after which it gives up, though not before the document is loaded
+     * @param errors       receives an unexpected exception, before the outcome fails with code 500
      * @param outcome      receives the response of the route. It fails with code 400 for an unknown part, 403 if the
      *                     edit is rejected or the document is locked, 413 if the edit is too large, and 503 if it has not
      *                     been acknowledged in time
      */
     public static void run(ContainerServices services, Request request, double limitMillis,
-            Outcome<JsonObject> outcome) {
+            Consumer<Exception> errors, Outcome<JsonObject> outcome) {
         Timers timers = services.timers();
         double end = timers.now() + limitMillis;
         Container.load(services, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
-                container -> new Restorer(request, container, timers, outcome).start(end - timers.now())));
+                container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now())));
     }
 
     private void start(double limitMillis) {
@@ -90,7 +99,14 @@ public final class Restorer {
             } else if (event instanceof ContainerEvent.Sequenced sequenced && sequenced.local()
                     && sequenced.message().type() == MessageType.OP) {
                 sequenceNumber = sequenced.message().sequenceNumber();
-            } else if (event instanceof ContainerEvent.ConnectionChanged || event instanceof ContainerEvent.Saved) {
+            } else if (event instanceof ContainerEvent.Sequenced && container.dirty() && turn.isLost()) {
+                fail(Failure.temporary(503, "The restore was not stored, and another one has begun; repeat it"));
+            } else if (event instanceof ContainerEvent.ConnectionChanged || event instanceof ContainerEvent.Saved
+                    || event instanceof ContainerEvent.QuorumChanged) {
+                if (event instanceof ContainerEvent.ConnectionChanged changed
+                        && changed.state() == ConnectionState.CONNECTED && omitted != null) {
+                    turn.sending();
+                }
                 // Outside of the message that is being processed.
                 timers.schedule(0, this::advance);
             }
@@ -122,6 +138,8 @@ public final class Restorer {
                 }
             }
             attach(new ArrayDeque<>(request.earlier().parts().removedAttachments(container)));
+        } else if (attached && omitted == null && turn.isReached()) {
+            edit();
         }
     }
 
@@ -131,7 +149,8 @@ public final class Restorer {
             return;
         }
         if (attachments.isEmpty()) {
-            edit();
+            attached = true;
+            advance();
             return;
         }
         request.earlier().parts().attachAgain(attachments.remove(), container, new Outcome<>() {
@@ -154,16 +173,17 @@ public final class Restorer {
 
     private void edit() {
         sequenceNumber = container.sequenceNumber();
-        Lineage lineage = Lineage.of(request.earlier().container(), request.log(), sequenceNumber);
+        turn.sending();
         try {
+            Lineage lineage = request.log().follow(sequenceNumber);
             omitted = container.runTransaction(
                     () -> Structures.restore(request.earlier(), container, lineage, request.parts()));
-        } catch (IllegalArgumentException e) {
+        } catch (EditTooLarge e) {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
             return;
-        } catch (RuntimeException e) {
-            // The document can have been locked while attachments were uploaded.
-            fail(container.readOnly() ? refusal() : Failure.permanent(500, "The restore has failed: " + e));
+        } catch (Exception e) {
+            errors.accept(e);
+            fail(Failure.permanent(500, "The restore has failed: " + e));
             return;
         }
         container.flush();

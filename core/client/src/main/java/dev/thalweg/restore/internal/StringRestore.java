@@ -28,14 +28,17 @@ final class StringRestore {
     /* For each earlier position, that of the same character before the edits, or NONE. */
     private final int[] kept;
 
-    private StringRestore(SharedString earlier, SharedString string, Place place) {
+    private StringRestore(SharedString earlier, SharedString string, Lineage lineage, Place place) {
         this.earlier = earlier;
         this.string = string;
         this.place = place;
-        List<Segment> wanted = earlier.getSegments(0, earlier.getLength());
-        List<Segment> present = string.getSegments(0, string.getLength());
-        kept = TextMatch.of(wanted, present);
-        compare(wanted, properties(present));
+        Characters wanted = new Characters(earlier, place::properties);
+        Characters present = new Characters(string, properties -> properties);
+        Lines known = lineage.characters(earlier);
+        kept = KeptText.complete(wanted, present, known != null ? known.matching(wanted.length())
+                : wanted.hasBlocks() && !lineage.comparesOnly() ? BlockMatch.of(wanted, present)
+                        : TextMatch.of(wanted, present));
+        compare(wanted, present);
     }
 
     /**
@@ -44,8 +47,9 @@ final class StringRestore {
      * @param anchors selects the labels of intervals that belong to a part which is not restored. These return to their
      *                words, but are neither added nor deleted
      */
-    static void apply(SharedString earlier, SharedString string, Place place, Predicate<String> anchors) {
-        StringRestore restore = new StringRestore(earlier, string, place);
+    static void apply(SharedString earlier, SharedString string, Lineage lineage, Place place,
+            Predicate<String> anchors) {
+        StringRestore restore = new StringRestore(earlier, string, lineage, place);
         Map<String, List<SequenceInterval>> before = new LinkedHashMap<>();
         earlier.getIntervalCollectionLabels().forEach(label -> before.put(label, List.of()));
         string.getIntervalCollectionLabels()
@@ -63,23 +67,13 @@ final class StringRestore {
         });
     }
 
-    private static JsonObject[] properties(List<Segment> segments) {
-        JsonObject[] properties = new JsonObject[TextMatch.length(segments)];
-        int position = 0;
-        for (Segment segment : segments) {
-            Arrays.fill(properties, position, position + segment.length(), segment.properties());
-            position += segment.length();
-        }
-        return properties;
-    }
-
     /* The edits go from the start to the end, so all before a position is as it was, and the positions are the earlier ones. */
     @SuppressWarnings("ReferenceEquality") // The positions of a segment share one object.
-    private void compare(List<Segment> wanted, JsonObject[] present) {
+    private void compare(Characters wanted, Characters present) {
         int start = 0;
         int next = 0;
-        for (Segment segment : wanted) {
-            JsonObject properties = place.properties(segment.properties());
+        for (Segment segment : earlier.getSegments(0, kept.length)) {
+            JsonObject properties = wanted.properties(start);
             int end = start + segment.length();
             for (int from = start, to; from < end; from = to) {
                 int match = kept[from];
@@ -94,18 +88,19 @@ final class StringRestore {
                         case Segment.Marker marker -> new Segment.Marker(marker.refType(), properties);
                     }));
                 } else {
-                    while (to < end && kept[to] == kept[to - 1] + 1 && present[kept[to]] == present[match]) {
+                    while (to < end && kept[to] == kept[to - 1] + 1
+                            && present.properties(kept[to]) == present.properties(match)) {
                         to++;
                     }
                     // Empty edits are not sent.
                     edits.add(new StringEdit.Remove(from, from + match - next));
-                    edits.add(new StringEdit.Annotate(from, to, difference(present[match], properties)));
+                    edits.add(new StringEdit.Annotate(from, to, difference(present.properties(match), properties)));
                     next = match + to - from;
                 }
             }
             start = end;
         }
-        edits.add(new StringEdit.Remove(start, start + present.length - next));
+        edits.add(new StringEdit.Remove(start, start + present.length() - next));
     }
 
     /* Returns the annotation that turns some properties into others. */

@@ -44,6 +44,7 @@ final class Structures {
     private final ReplicaParts earlierParts;
     private final Container present;
     private final Lineage lineage;
+    private final Copies copies;
     private final Set<String> restored = new LinkedHashSet<>();
     private final Set<SharedObject<?, ?>> parts;
     private final Map<SharedObject<?, ?>, Handle> handles = new HashMap<>();
@@ -56,6 +57,7 @@ final class Structures {
         earlierParts = earlier.parts();
         this.present = present;
         this.lineage = lineage;
+        copies = new Copies(earlier, present);
         parts = new HashSet<>(this.earlier.initialObjects().values());
     }
 
@@ -105,7 +107,7 @@ final class Structures {
                     handle(name, root);
                 }
             } else if (added != null && readable(name, present.handle(added))) {
-                due.add(new Pair(name, empty(added), added, false));
+                due.add(new Pair(name, empty(added), added, true));
             }
         }
         while (!due.isEmpty()) {
@@ -208,7 +210,8 @@ final class Structures {
             } else if (missing(new Handle("/" + storeId))) {
                 store(part, storeId);
             } else {
-                add(part, object, present.handle(present.create(object.type())));
+                Handle copy = copies.of(own);
+                add(part, object, copy != null ? copy : present.handle(present.create(object.type())));
             }
         }
         return missing(handle) ? handles.getOrDefault(object, handle) : handle;
@@ -236,7 +239,8 @@ final class Structures {
                 channels.object(channel, found.object().type());
             }
         }
-        Handle created = present.addStore(store.packagePath(), channels.build());
+        Handle copy = copies.of(new Handle("/" + id));
+        Handle created = copy != null ? copy : present.addStore(store.packagePath(), channels.build());
         stores.put(id, created);
         objects.forEach(object -> add(part, object, new Handle(created.path() + "/" + object.id())));
     }
@@ -253,16 +257,28 @@ final class Structures {
         private final String part;
         private final SharedObject<?, ?> then;
         private final SharedObject<?, ?> now;
-        private final boolean recreated;
+        /* Whether the present structure has not arisen from the earlier one. */
+        private final boolean unrelated;
 
-        Pair(String part, SharedObject<?, ?> then, SharedObject<?, ?> now, boolean recreated) {
+        Pair(String part, SharedObject<?, ?> then, SharedObject<?, ?> now, boolean unrelated) {
             this.part = part;
             this.then = then;
             this.now = now;
-            this.recreated = recreated;
+            this.unrelated = unrelated;
         }
 
         void restore() {
+            copies.search(then, now);
+            Lineage known = unrelated ? Lineage.empty() : lineage;
+            String reason = Lineage.isNeeded(now) ? known.unknownBecause() : null;
+            JsonValue before = reason == null ? null : now.snapshot();
+            edit(known);
+            if (before != null && !before.equals(now.snapshot())) {
+                omit("concurrent edits of whatever had to be replaced as a whole, because " + reason);
+            }
+        }
+
+        private void edit(Lineage known) {
             switch (now) {
                 case SharedMap map -> ValueRestore.map((SharedMap) then, map, this);
                 case SharedDirectory directory -> ValueRestore.directory((SharedDirectory) then, directory, this);
@@ -273,11 +289,11 @@ final class Structures {
                         ValueRestore.counter(((SharedPnCounter) then).value(), counter.value(), counter::update);
                 case SharedOrMap map when map.mode() == OrMapMode.REGISTER ->
                         ValueRestore.registers((SharedOrMap) then, map, this);
-                case SharedString string -> StringRestore.apply((SharedString) then, string, this, this::isAnchors);
-                case SharedMatrix matrix -> MatrixRestore.apply((SharedMatrix) then, matrix,
-                        recreated ? null : lineage.lines((SharedMatrix) then), this);
-                case SharedTree tree -> TreeRestore.apply((SharedTree) then, tree,
-                        recreated ? null : lineage.nodes((SharedTree) then, tree), this);
+                case SharedString string ->
+                        StringRestore.apply((SharedString) then, string, known, this, this::isAnchors);
+                case SharedMatrix matrix -> MatrixRestore.apply((SharedMatrix) then, matrix, known, this);
+                case SharedTree tree ->
+                        TreeRestore.apply((SharedTree) then, tree, known.nodes((SharedTree) then, tree), this);
                 default -> leave();
             }
         }

@@ -1,11 +1,8 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.dds.string.Segment;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.restore.internal.Alignment.Gap;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // The arrays are never changed.
 final class TextMatch {
     private static final int FIRST_MARKER = Character.MAX_VALUE + 1;
-    private static final int REPLACEMENT_OBJECT = 0xFFFC;
 
     /**
      * A sequence in pieces.
@@ -66,7 +62,7 @@ final class TextMatch {
     private TextMatch() {}
 
     /** Returns for each position of a text the position in another text, or {@link Alignment#NONE}. */
-    static int[] of(List<Segment> text, List<Segment> other) {
+    static int[] of(Characters text, Characters other) {
         TextMatch match = new TextMatch();
         return match.match(match.units(text), match.units(other));
     }
@@ -118,29 +114,13 @@ final class TextMatch {
     }
 
     /* A unit is a character, or a higher number for all that an annotation cannot change. */
-    private int[] units(List<Segment> segments) {
-        int[] units = new int[length(segments)];
-        int position = 0;
-        for (Segment segment : segments) {
-            JsonValue markerId = segment.properties().get("markerId");
-            for (int i = 0; i < segment.length(); i++) {
-                int content = switch (segment) {
-                    case Segment.Text text -> text.text().charAt(i);
-                    case Segment.Marker marker -> -1 - marker.refType();
-                };
-                units[position++] = content >= 0 && markerId == null ? content
-                        : FIRST_MARKER + id(Arrays.asList(content, markerId));
-            }
+    private int[] units(Characters text) {
+        int[] units = new int[text.length()];
+        for (int i = 0; i < units.length; i++) {
+            units[i] = text.content(i) >= 0 && text.markerId(i) == null ? text.content(i)
+                    : FIRST_MARKER + id(text.identity(i));
         }
         return units;
-    }
-
-    static int length(List<Segment> segments) {
-        int length = 0;
-        for (Segment segment : segments) {
-            length += segment.length();
-        }
-        return length;
     }
 
     private Pieces words(int[] units) {
@@ -174,7 +154,7 @@ final class TextMatch {
 
     /* Scripts with ideographs have no spaces between their words. */
     private static boolean inWord(int unit) {
-        return unit < REPLACEMENT_OBJECT && Character.isLetterOrDigit(unit) && !Character.isIdeographic(unit);
+        return unit < Characters.MARKER && Character.isLetterOrDigit(unit) && !Character.isIdeographic(unit);
     }
 
     private static boolean isHighSurrogate(int unit) {

@@ -6,6 +6,7 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.history.internal.Replay;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.loopback.LoopbackIds;
@@ -14,6 +15,7 @@ import dev.thalweg.loopback.LoopbackTimers;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.restore.internal.Lineage;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.schema.DataTypes;
 import java.util.ArrayList;
@@ -67,22 +69,21 @@ final class Restored {
 
     /** Returns the response, or throws an {@link IllegalStateException} with the code and the message. */
     JsonObject restore(int point, boolean withLog, String... parts) {
-        Replica earlier = at(point);
-        Replica second = at(point);
-        Restorer.Log log = new Restorer.Log() {
-            @Override
-            public Replica load() {
-                return second;
-            }
+        return await(outcome -> begin(point, withLog, parts, outcome));
+    }
 
-            @Override
-            public boolean follow(Replica replica, int sequenceNumber) {
-                Restored.this.follow(replica, sequenceNumber);
-                return withLog;
-            }
+    /** Begins a restore, which goes on as messages are delivered. */
+    void begin(int point, boolean withLog, String[] parts, Outcome<JsonObject> outcome) {
+        Replica earlier = at(point);
+        Replica follower = at(point);
+        Lineage lineage = withLog ? Lineage.of(earlier.container(), follower) : Lineage.unknown("of retention");
+        Restorer.Log log = sequenceNumber -> {
+            follow(follower, sequenceNumber);
+            return lineage;
         };
-        return await(outcome -> Restorer.run(services(),
-                new Restorer.Request(ID, earlier, log, parts.length == 0 ? null : List.of(parts)), 60_000, outcome));
+        Restorer.run(services().withClient(Replay.RESTORER),
+                new Restorer.Request(ID, earlier, log, parts.length == 0 ? null : List.of(parts)), 60_000,
+                Throwable::printStackTrace, outcome);
     }
 
     /** Returns the number of messages with operations after a point. */
