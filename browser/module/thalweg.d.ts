@@ -466,10 +466,11 @@ export class InMemoryService {
      * Returns a new client. It opens documents by their ids, and cannot list them.
      *
      * @param user an object with an `id`, or a text that is both `id` and `name`
+     * @param options `scopes` are those of a token, such as `["doc:read", "part:write:comments"]`. By default, the client may edit everything.
      */
     client(
         user: string | { readonly id: string; readonly [name: string]: JsonValue },
-        options?: Pick<ClientOptions, "mode" | "summaries" | "store">,
+        options?: Pick<ClientOptions, "mode" | "summaries" | "store"> & { readonly scopes?: readonly string[] },
     ): ThalwegClient;
     /** Holds back what a client sends and receives, or what all existing ones do. Nothing is lost. */
     pause(client?: ThalwegClient): void;

@@ -57,6 +57,21 @@ his.on("signal", (signal) => signal.signalType === "wave" && signals.push(signal
 hers.signal("wave", { from: "Ada" });
 await service.settled();
 assert.deepEqual(signals, [{ from: "Ada" }]);
+const scopes = ["doc:read", "part:write:notes"];
+const form = { initialObjects: { votes: SharedCounter, notes: SharedCounter } };
+const owned = await ada.open("form", form);
+const limited = service.client("Dee", { scopes });
+const commented = await limited.open("form", form);
+assert.deepEqual([commented.canEdit("votes"), commented.canEdit("notes")], [false, true]);
+commented.initialObjects.notes.increment(2);
+await commented.synced();
+commented.initialObjects.votes.increment(1);
+await assert.rejects(commented.synced(), /may not edit the part 'votes'/);
+await service.settled();
+assert.deepEqual([owned.initialObjects.votes.value, owned.initialObjects.notes.value], [0, 2]);
+await assert.rejects(limited.create(form), { status: 403 });
+await assert.rejects(limited.saveVersion("form", "Mine"), { status: 403 });
+assert.throws(() => service.client("Dee", { scopes: scopes.slice(1) }), /must contain doc:read/);
 console.log("users");
 
 const created = await ada.create(schema, { initialize: (objects) => objects.votes.increment(5) });

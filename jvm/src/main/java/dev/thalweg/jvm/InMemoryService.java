@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.loopback.LoopbackOptions;
 import dev.thalweg.loopback.LoopbackService;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.sync.internal.edge.EdgeService;
 import dev.thalweg.sync.internal.edge.EdgeSettings;
@@ -92,7 +93,8 @@ public final class InMemoryService implements AutoCloseable {
      * Returns a new client. It opens documents by their ids, and cannot list them.
      *
      * @param user   with an {@code id}, and a {@code name} that other users see
-     * @param scopes {@link Scopes#ALL} to edit, or only {@link Scopes#READ}
+     * @param scopes {@link Scopes#ALL} to edit, or {@link Scopes#READ} and {@code part:write:NAME} for each part that it
+     *               may edit
      * @throws IllegalArgumentException if the user has no id, or the scopes do not permit reading
      * @throws IllegalStateException    if the service is closed
      */
@@ -101,10 +103,11 @@ public final class InMemoryService implements AutoCloseable {
         boolean writes = Scopes.contain(scopes, Scopes.WRITE);
         return run(() -> {
             JvmPlatform platform = new JvmPlatform(loop.share());
-            InMemoryLink link = new InMemoryLink(platform.platform(), loop::execute, documents.link(user), localFirst,
-                    provider, user);
+            InMemoryLink link = new InMemoryLink(platform.platform(), loop::execute, documents.link(user, scopes),
+                    localFirst, provider, user);
             ThalwegClient client = new ThalwegClient(platform, ClientSettings.of(link, ThalwegClient.allTypes(),
-                    (writes ? ContainerServices.WRITER : ContainerServices.READER).granted(user, scopes),
+                    (WriteScopes.allowAny(scopes) ? ContainerServices.WRITER : ContainerServices.READER)
+                            .granted(user, scopes),
                     writes && Scopes.contain(scopes, Scopes.SUMMARY_WRITE) ? AutomaticSummaries.DEFAULT : null));
             links.put(client, link);
             return client;

@@ -133,6 +133,37 @@ class InMemoryServiceTest {
     }
 
     @Test
+    void aClientThatIsLimitedToAPartChangesOnlyThatPart() throws Exception {
+        record Form(SharedCounter votes, SharedCounter notes) {}
+        var type = DocumentType.of(parts -> new Form(parts.object("votes", SharedCounter.TYPE),
+                parts.object("notes", SharedCounter.TYPE)));
+        var hers = get(ada.open("form", type));
+        hers.edit(form -> form.votes().increment(5));
+        get(hers.synced());
+        ThalwegClient limited = service.client(JsonObject.builder().put("id", "cy").build(),
+                List.of(Scopes.READ, "part:write:notes"));
+        var his = get(limited.open("form", type));
+        var rejected = new CompletableFuture<String>();
+        his.onRejectedEdit(edit -> rejected.complete(edit.reason()));
+        his.edit(form -> form.notes().increment(2));
+        get(his.synced());
+        his.edit(form -> form.votes().increment(1));
+        assertThat(get(rejected)).isEqualTo("You may not edit the part 'votes'");
+        assertThatThrownBy(() -> get(limited.restore("form", 0))).hasMessageContaining("votes");
+        assertThatThrownBy(() -> get(limited.create(type))).hasMessageContaining(Scopes.WRITE);
+        assertThatThrownBy(() -> get(limited.saveVersion("form", "Mine"))).hasMessageContaining(Scopes.WRITE);
+        get(service.settled());
+        assertThat(hers.<List<Integer>>read(form -> List.of((int) form.votes().value(), (int) form.notes().value())))
+                .containsExactly(5, 2);
+    }
+
+    @Test
+    void theNameOfAVersionMustNotBeBlank() throws Exception {
+        get(ada.open("poll", VOTES));
+        assertThatThrownBy(() -> get(ada.saveVersion("poll", " \t"))).hasMessageContaining("must not be blank");
+    }
+
+    @Test
     void versionsCanBeOpenedAndCopied() throws Exception {
         var poll = get(ada.open("poll", VOTES, counter -> counter.increment(5)));
         poll.edit(counter -> counter.increment(1));

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.web.internal.memory.MemoryLink;
 import dev.thalweg.web.internal.memory.MemoryModule;
 import dev.thalweg.web.internal.memory.MemoryPort;
@@ -45,7 +46,13 @@ public final class JsInMemory {
         if (!(described.get("id") instanceof JsonString id) || id.value().isEmpty()) {
             throw new IllegalArgumentException("user must be a text or an object with an id, was " + given.toJson());
         }
-        MemoryLink link = new MemoryLink((request, reply) -> send(loading, request, reply), links.size(), described);
+        JSObject limited = Js.member(options, "scopes");
+        List<String> scopes = Js.missing(limited) ? Scopes.ALL : Js.texts(limited, "scopes");
+        if (!Scopes.contain(scopes, Scopes.READ)) {
+            throw new IllegalArgumentException("scopes must contain " + Scopes.READ + ", was " + scopes);
+        }
+        MemoryLink link = new MemoryLink((request, reply) -> send(loading, request, reply), links.size(), described,
+                scopes);
         JsClient client = new JsClient(link, containers::add, platform, described, options);
         clients.add(client);
         links.add(link);

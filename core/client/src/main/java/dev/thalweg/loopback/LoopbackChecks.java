@@ -1,8 +1,11 @@
 package dev.thalweg.loopback;
 
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.rules.EditRule;
@@ -32,6 +35,15 @@ interface LoopbackChecks {
     SequencedMessage proposal(LoopbackDocument document, SummaryStore objects, SequencedMessage message)
             throws ProtocolException;
 
-    /** Returns the tickets of the batch that a message completes, if there is one. */
-    List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message);
+    /** Returns whether a document has rules. */
+    boolean applies(String documentId);
+
+    /** Passes a batch to the rules of a document that has some. Throws what a rule throws. */
+    Decision check(String documentId, Replica.Batch batch, Client client);
+
+    /** Sequences messages in whole batches, which it checks. */
+    interface Batches {
+        /** Returns the tickets of the batch that a message completes, if there is one. */
+        List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message);
+    }
 }

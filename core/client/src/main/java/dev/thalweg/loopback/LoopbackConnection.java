@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class LoopbackConnection implements DeltaConnection {
     final LoopbackLink link;
     final DeltaListener listener;
-    /** The messages of an incomplete batch, in a document with rules. */
+    /** The messages of an incomplete batch, if batches are checked. */
     @Nullable
     BatchAssembler held;
     /** Whether a batch was refused, after which nothing of this connection is sequenced. */

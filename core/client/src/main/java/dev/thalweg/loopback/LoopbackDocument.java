@@ -20,6 +20,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
 import dev.thalweg.storage.Scribe;
@@ -66,7 +67,8 @@ final class LoopbackDocument {
 
     void connect(LoopbackConnection connection, ConnectionRequest request) {
         String clientId = service.ids.uuid();
-        Client client = granted(request);
+        List<String> scopes = connection.link.scopes == null ? service.options.scopes() : connection.link.scopes;
+        Client client = granted(request, scopes);
         List<Connected.Member> members = new ArrayList<>();
         for (LoopbackConnection other : connections.values()) {
             members.add(new Connected.Member(String.valueOf(other.clientId()), clientOf(other)));
@@ -78,7 +80,7 @@ final class LoopbackDocument {
         // join and gets the last message instead.
         List<SequencedMessage> latest = writes || log.isEmpty() ? List.of() : List.of(log.get(log.size() - 1));
         int maxMessageSize = service.options.limits().maxMessageSize();
-        TokenClaims claims = new TokenClaims(documentId, "loopback", service.options.scopes(), client.user(), 0,
+        TokenClaims claims = new TokenClaims(documentId, "loopback", scopes, client.user(), 0,
                 service.timers.now() / 1000 + 3600);
         Connected connected = new Connected(clientId, claims, client.mode(), maxMessageSize,
                 new ServiceConfiguration(ServiceConfiguration.DEFAULT.blockSize(), maxMessageSize), members, latest,
@@ -113,9 +115,9 @@ final class LoopbackDocument {
         List<SequencedMessage> sequenced = new ArrayList<>();
         List<Nack> nacks = new ArrayList<>();
         for (DocumentMessage message : batch) {
-            LoopbackChecks rules = service.rules;
-            for (Ticket each : rules == null ? List.of(decide(connection, message))
-                    : rules.decide(this, connection, message)) {
+            LoopbackChecks.Batches batches = service.batches;
+            for (Ticket each : batches == null ? List.of(decide(connection, message))
+                    : batches.decide(this, connection, message)) {
                 switch (each) {
                     case Ticket.Sequenced ticket -> {
                         sequenced.add(record(ticket.message()));
@@ -318,15 +320,15 @@ final class LoopbackDocument {
         }
     }
 
-    private Client granted(ConnectionRequest request) {
+    private static Client granted(ConnectionRequest request, List<String> ofToken) {
         Client asked = request.client();
         List<String> scopes = new ArrayList<>();
-        for (String scope : service.options.scopes()) {
-            if (asked.summarizer() || !scope.equals(Scopes.SUMMARY_WRITE)) {
+        for (String scope : ofToken) {
+            if (asked.summarizer() && Scopes.contain(ofToken, Scopes.WRITE) || !scope.equals(Scopes.SUMMARY_WRITE)) {
                 scopes.add(scope);
             }
         }
-        ConnectionMode mode = Scopes.contain(scopes, Scopes.WRITE) ? request.mode() : ConnectionMode.READ;
+        ConnectionMode mode = WriteScopes.allowAny(scopes) ? request.mode() : ConnectionMode.READ;
         return new Client(mode, asked.interactive(), asked.type(), asked.environment(), asked.user(), scopes);
     }
 

@@ -8,8 +8,10 @@ import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,16 @@ final class LoopbackDocumentService implements DocumentService {
     @Override
     public String documentId() {
         return documentId;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return !WriteScopes.allowAny(scopes());
+    }
+
+    @Override
+    public List<String> scopes() {
+        return link.scopes == null ? Scopes.ALL : link.scopes;
     }
 
     @Override
@@ -58,17 +70,29 @@ final class LoopbackDocumentService implements DocumentService {
 
     @Override
     public void history(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
-        request(outcome, (document, response) -> document.history.answer(request, link.user, arguments, response));
+        request(outcome, (document, response) -> {
+            if (request.reads() || link.mayWrite(request == HistoryRequest.RESTORE, response)) {
+                document.history.answer(request, link, arguments, response);
+            }
+        });
     }
 
     @Override
     public void uploadSummary(SummaryNode.Tree tree, @Nullable String parent, Outcome<String> outcome) {
-        request(outcome, (document, response) -> document.upload(tree, parent, response));
+        request(outcome, (document, response) -> {
+            if (Scopes.contain(scopes(), Scopes.SUMMARY_WRITE) || link.mayWrite(false, response)) {
+                document.upload(tree, parent, response);
+            }
+        });
     }
 
     @Override
     public void createBlob(byte[] bytes, Outcome<String> outcome) {
-        request(outcome, (document, response) -> response.succeeded(document.createBlob(bytes)));
+        request(outcome, (document, response) -> {
+            if (link.mayWrite(true, response)) {
+                response.succeeded(document.createBlob(bytes));
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.thalweg.loopback;
 
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.HistoryException;
@@ -39,11 +40,15 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
         this.document = document;
     }
 
-    void answer(HistoryRequest request, JsonObject user, JsonObject arguments, Outcome<JsonObject> outcome) {
+    void answer(HistoryRequest request, LoopbackLink link, JsonObject arguments, Outcome<JsonObject> outcome) {
+        JsonObject user = link.user;
         Replaying replaying = service.replaying;
         try {
             if (replaying != null && (request == HistoryRequest.CHANGES || request == HistoryRequest.RESTORE)) {
-                replaying.answer(new Replaying.Call(request, document.documentId, this, service, user, arguments),
+                // A restore is an edit with the scopes of the caller.
+                ServiceFactory caller = link.scopes == null || request.reads() ? service
+                        : service.link(user, link.scopes);
+                replaying.answer(new Replaying.Call(request, document.documentId, this, caller, user, arguments),
                         outcome);
             } else {
                 outcome.succeeded(answer(request, user, arguments));

@@ -6,7 +6,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.TokenProblem;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -26,6 +29,9 @@ public final class LoopbackLink implements ServiceFactory {
     final LoopbackService service;
     /** The user who creates documents. Connections name their own. */
     JsonObject user = JsonObject.EMPTY;
+    /** The scopes of its token, or null if it has those of the service's options and its requests are not checked. */
+    @Nullable
+    List<String> scopes;
     private final DeliveryQueue up;
     private final DeliveryQueue down;
     private final DeliveryQueue requests;
@@ -55,7 +61,11 @@ public final class LoopbackLink implements ServiceFactory {
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        call(outcome, answer -> service.createDocument(documentId, summary, user, answer));
+        call(outcome, answer -> {
+            if (mayWrite(false, answer)) {
+                service.createDocument(documentId, summary, user, answer);
+            }
+        });
     }
 
     @Override
@@ -172,6 +182,19 @@ public final class LoopbackLink implements ServiceFactory {
     /** Returns the number of queued deliveries. */
     public int queued() {
         return up.size() + down.size() + requests.size() + responses.size() + notifications.size();
+    }
+
+    /**
+     * Returns whether its token permits a request that writes, or else lets the request fail.
+     *
+     * @param partly whether the scope of any part suffices
+     */
+    boolean mayWrite(boolean partly, Outcome<?> request) {
+        if (scopes == null || (partly ? WriteScopes.allowAny(scopes) : Scopes.contain(scopes, Scopes.WRITE))) {
+            return true;
+        }
+        request.failed(Failure.permanent(403, TokenProblem.MISSING_SCOPE.message(Scopes.WRITE)));
+        return false;
     }
 
     void connect(LoopbackConnection connection) {

@@ -42,6 +42,7 @@ public final class LoopbackService implements ServiceFactory {
     /** Null without rules, so that programs for browsers do not contain their code. */
     @Nullable
     LoopbackChecks rules;
+    LoopbackChecks.@Nullable Batches batches;
     /** Null for the same reason. */
     @Nullable
     Replaying replaying;
@@ -89,6 +90,21 @@ public final class LoopbackService implements ServiceFactory {
         return link;
     }
 
+    /**
+     * Creates a link for a client program that has the scopes of a token. The service decides on its requests and edits
+     * as the real one does: it also refuses malformed operations, and edits of parts for which it has no scope.
+     */
+    public LoopbackLink link(JsonObject user, List<String> scopes) {
+        checkBatches();
+        LoopbackLink link = link(user);
+        link.scopes = List.copyOf(scopes);
+        return link;
+    }
+
+    private void checkBatches() {
+        batches = batches == null ? new LoopbackAdmission() : batches;
+    }
+
     /** Lets the service answer the requests for changes and restores. Not API. */
     public void replayWith(Replaying added) {
         replaying = added;
@@ -96,6 +112,7 @@ public final class LoopbackService implements ServiceFactory {
 
     /** Adds a rule for all later edits. Summaries of the clients are refused in its documents. */
     public void rule(EditRule<?> rule) {
+        checkBatches();
         rules = rules == null ? new LoopbackRules() : rules;
         rules.add(rule);
     }

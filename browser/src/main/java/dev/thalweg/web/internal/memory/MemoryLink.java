@@ -7,6 +7,7 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
@@ -19,6 +20,7 @@ import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.wire.ServerEvent;
 import dev.thalweg.wire.ServerFrames;
@@ -32,6 +34,7 @@ public final class MemoryLink implements ServiceFactory {
     private final BiConsumer<String, MemoryPort.Reply> port;
     private final int number;
     private final JsonObject user;
+    private final List<String> scopes;
     private int connections;
 
     private interface Decoder<T extends @Nullable Object> {
@@ -44,11 +47,13 @@ public final class MemoryLink implements ServiceFactory {
      * @param port   calls the {@link MemoryPort} of the service, in order but not before it has returned
      * @param number counts the links of the service from 0
      * @param user   who saves named versions
+     * @param scopes those that its token would have
      */
-    public MemoryLink(BiConsumer<String, MemoryPort.Reply> port, int number, JsonObject user) {
+    public MemoryLink(BiConsumer<String, MemoryPort.Reply> port, int number, JsonObject user, List<String> scopes) {
         this.port = port;
         this.number = number;
         this.user = user;
+        this.scopes = scopes;
     }
 
     /** Starts or ends a pause. */
@@ -73,7 +78,7 @@ public final class MemoryLink implements ServiceFactory {
 
     private JsonObject.Builder request(String type, String documentId) {
         return JsonObject.builder().put("type", type).put("link", number).put("user", user)
-                .put("document", documentId);
+                .put("scopes", JsonArray.ofStrings(scopes)).put("document", documentId);
     }
 
     private void tell(JsonObject.Builder request) {
@@ -121,6 +126,16 @@ public final class MemoryLink implements ServiceFactory {
         @Override
         public String documentId() {
             return id;
+        }
+
+        @Override
+        public boolean isReadOnly() {
+            return !WriteScopes.allowAny(scopes);
+        }
+
+        @Override
+        public List<String> scopes() {
+            return scopes;
         }
 
         @Override

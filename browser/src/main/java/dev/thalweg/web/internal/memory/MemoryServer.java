@@ -66,7 +66,7 @@ final class MemoryServer {
     }
 
     private void handle(JsonObject request, Response response) throws ProtocolException {
-        LoopbackLink link = link(integer(request, "link"), request.object("user"));
+        LoopbackLink link = link(integer(request, "link"), request.object("user"), request.array("scopes").strings());
         DocumentService document = link.open(request.string("document"));
         String type = request.string("type");
         switch (type) {
@@ -124,8 +124,8 @@ final class MemoryServer {
         }
     }
 
-    private LoopbackLink link(int number, JsonObject user) {
-        return links.computeIfAbsent(number, unused -> service.link(user));
+    private LoopbackLink link(int number, JsonObject user, List<String> scopes) {
+        return links.computeIfAbsent(number, unused -> service.link(user, scopes));
     }
 
     private static int integer(JsonObject request, String name) throws ProtocolException {

@@ -1,0 +1,112 @@
+package dev.thalweg.loopback;
+
+import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.internal.BatchAssembler;
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.rules.internal.PartLimits;
+import dev.thalweg.schema.DataTypes;
+import dev.thalweg.sequencing.Ticket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides on batches as the real service does: on those of links that have scopes, and on all in documents with rules.
+ * The others are sequenced unchecked, as by Fluid's services.
+ */
+final class LoopbackAdmission implements LoopbackChecks.Batches {
+    private final ChannelTypes types = ChannelTypes.of(DataTypes.all().toArray(new ChannelType<?>[0]));
+    /* Both by document. */
+    private final Map<String, Replica> replicas = new HashMap<>();
+    private final Map<String, Map<String, String>> sessionUsers = new HashMap<>();
+
+    @Override
+    public List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message) {
+        LoopbackChecks all = connection.link.service.rules;
+        LoopbackChecks rules = all != null && all.applies(document.documentId) ? all : null;
+        if (rules == null && connection.link.scopes == null) {
+            return List.of(document.decide(connection, message));
+        }
+        connection.held = connection.held == null ? new BatchAssembler() : connection.held;
+        List<DocumentMessage> batch = connection.refused ? null : connection.held.add(message);
+        if (batch == null) {
+            return List.of();
+        }
+        Runnable takeBack = document.sequencer().savepoint(String.valueOf(connection.clientId()));
+        List<Ticket> tickets = new ArrayList<>();
+        List<SequencedMessage> messages = new ArrayList<>();
+        boolean checked = false;
+        for (DocumentMessage each : batch) {
+            Ticket ticket = document.decide(connection, each);
+            if (ticket instanceof Ticket.Refused) {
+                takeBack.run();
+                return List.of(ticket);
+            }
+            tickets.add(ticket);
+            if (ticket instanceof Ticket.Sequenced sequenced) {
+                messages.add(sequenced.message());
+                checked |= each.type() != MessageType.NOOP && each.type() != MessageType.SUMMARIZE;
+            }
+        }
+        Nack nack = !checked ? null
+                : check(document, messages, LoopbackService.require(connection.client()), rules)
+                        .nack(message.clientSequenceNumber());
+        if (nack == null) {
+            return tickets;
+        }
+        takeBack.run();
+        connection.refused = true;
+        return List.of(new Ticket.Refused(nack));
+    }
+
+    private Decision check(LoopbackDocument document, List<SequencedMessage> messages, Client client,
+            @Nullable LoopbackChecks rules) {
+        Replica.Batch batch = null;
+        Decision decision;
+        try {
+            batch = replica(document).prepare(messages);
+            decision = Decision.of(batch.problem());
+            if (decision instanceof Decision.Accept) {
+                decision = PartLimits.check(client.scopes(), messages, batch, null);
+                if (decision instanceof Decision.Accept && rules != null) {
+                    decision = rules.check(document.documentId, batch, client);
+                }
+                decision = decision.conclude(batch);
+            }
+        } catch (ProtocolException e) {
+            Decision unreadable = Decision.unreadable(e.getMessage());
+            decision = rules != null ? unreadable : PartLimits.check(client.scopes(), messages, null, unreadable);
+        } catch (RuntimeException | Error e) {
+            // There is no log for the exception, and the author of the edit is the rule's developer.
+            decision = Decision.failed(batch, "The edit could not be checked: " + e);
+        }
+        if (!(decision instanceof Decision.Accept) && (batch == null || batch.applied())) {
+            replicas.remove(document.documentId);
+        }
+        return decision;
+    }
+
+    private Replica replica(LoopbackDocument document) throws ProtocolException {
+        String id = document.documentId;
+        Replica replica = replicas.get(id);
+        if (replica == null) {
+            replica = types.replica(new Replica.Source(id, document.latestSummary(), Long.MAX_VALUE,
+                    sessionUsers.computeIfAbsent(id, absent -> new HashMap<>())));
+            replicas.put(id, replica);
+        }
+        while (replica.sequenceNumber() < document.log().size()) {
+            replica.apply(document.log().get(replica.sequenceNumber()));
+        }
+        return replica;
+    }
+}
