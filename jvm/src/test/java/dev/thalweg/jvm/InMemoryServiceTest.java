@@ -150,7 +150,7 @@ class InMemoryServiceTest {
         his.edit(form -> form.votes().increment(1));
         assertThat(get(rejected)).isEqualTo("You may not edit the part 'votes'");
         assertThatThrownBy(() -> get(limited.restore("form", 0))).hasMessageContaining("votes");
-        assertThatThrownBy(() -> get(limited.create(type))).hasMessageContaining(Scopes.WRITE);
+        assertThatThrownBy(() -> get(limited.create(type, form -> {}))).hasMessageContaining(Scopes.WRITE);
         assertThatThrownBy(() -> get(limited.saveVersion("form", "Mine"))).hasMessageContaining(Scopes.WRITE);
         get(service.settled());
         assertThat(hers.<List<Integer>>read(form -> List.of((int) form.votes().value(), (int) form.notes().value())))

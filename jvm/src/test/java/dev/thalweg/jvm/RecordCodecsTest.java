@@ -107,6 +107,23 @@ class RecordCodecsTest {
     }
 
     @Test
+    void aDecimalCountsAsIfItWereWrittenOut() throws Exception {
+        record Price(BigDecimal amount) {}
+        Codec<Price> codec = RecordCodecs.of(Price.class);
+        for (String text : List.of("7e999", "-7e998", "7e-998")) {
+            Price price = new Price(new BigDecimal(text));
+            assertThat(price.amount().toPlainString()).hasSize(1000);
+            assertThat(codec.decode(codec.encode(price), "value")).isEqualTo(price);
+        }
+        for (String text : List.of("7e1000", "-7e999", "7e-999", "3e2000000000", "0e-2000000000")) {
+            assertThatThrownBy(() -> codec.decode(JsonObject.of("amount", JsonValue.of(text)), "value"))
+                    .hasMessageContaining("without an exponent, the limit is 1000");
+            assertThatThrownBy(() -> codec.encode(new Price(new BigDecimal(text))))
+                    .hasMessageContaining("without an exponent, the limit is 1000");
+        }
+    }
+
+    @Test
     void valuesAndTreesHaveTheSameLeaves() throws Exception {
         Codec<Leaves> codec = RecordCodecs.of(Leaves.class);
         Leaves leaves = codec.decode(JsonValue.parse(LEAVES), "value");

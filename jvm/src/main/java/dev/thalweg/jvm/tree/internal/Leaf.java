@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
             number(Byte.class,
                     Codecs.integer(Byte.MIN_VALUE, Byte.MAX_VALUE).mapped(Integer::byteValue, Byte::intValue)),
             number(Year.class, Codecs.integer(Year.MIN_VALUE, Year.MAX_VALUE).mapped(Year::of, Year::getValue)),
-            text(BigDecimal.class, BigDecimal::new), text(BigInteger.class, BigInteger::new),
+            decimal(), text(BigInteger.class, BigInteger::new),
             text(UUID.class, Leaf::uuid), text(Instant.class, Instant::parse), text(LocalDate.class, LocalDate::parse),
             text(LocalTime.class, LocalTime::parse), text(LocalDateTime.class, LocalDateTime::parse),
             text(OffsetTime.class, OffsetTime::parse), text(OffsetDateTime.class, OffsetDateTime::parse),
@@ -100,6 +101,22 @@ public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
             T unused = checked.apply(value.toString());
             return value.toString();
         }), TreeSchema.STRING);
+    }
+
+    /* A short text such as 1e999999999 has a billion digits as soon as somebody adds to it. */
+    private static Leaf<BigDecimal> decimal() {
+        UnaryOperator<BigDecimal> checked = value -> {
+            long scale = value.scale();
+            long digits = scale <= 0 ? value.precision() - scale : Math.max(value.precision(), scale + 1) + 1;
+            long length = digits + (value.signum() < 0 ? 1 : 0);
+            if (length > MAX_PARSED_LENGTH) {
+                throw new IllegalArgumentException(
+                        length + " characters without an exponent, the limit is " + MAX_PARSED_LENGTH);
+            }
+            return value;
+        };
+        return new Leaf<>(BigDecimal.class, text(BigDecimal.class, BigDecimal::new).codec().mapped(checked, checked),
+                TreeSchema.STRING);
     }
 
     private static void requireShort(String text) {
