@@ -113,9 +113,12 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
     }
 
     Writer writer(String id, String user) throws Exception {
+        return writer(id, user, Scopes.ALL);
+    }
+
+    Writer writer(String id, String user, List<String> scopes) throws Exception {
         RawClient socket = RawClient.open(server);
-        JsonObject claims = TestTokens.claims(TestServer.TENANT, id, Scopes.ALL,
-                System.currentTimeMillis() / 1000 + 3600);
+        JsonObject claims = TestTokens.claims(TestServer.TENANT, id, scopes, System.currentTimeMillis() / 1000 + 3600);
         socket.connect(id, "write",
                 TestTokens.sign("HS256", claims.with("user", JsonObject.of("id", JsonValue.of(user))), "12345"), true,
                 null);

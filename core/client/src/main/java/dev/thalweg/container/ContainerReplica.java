@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.Replica.Problem.Kind;
 import dev.thalweg.container.internal.ReplicaParts;
+import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.container.internal.ReplicaSummaries;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.json.JsonObject;
@@ -30,13 +31,15 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     /** The summary from which it was loaded. */
     final SummaryBase base;
     final Garbage garbage;
+    /** See {@link #bytes()}. */
+    long bytes;
+    private final ContainerSize measured;
     private final Unconnected surroundings;
     private final ReplicaChecks checks;
     private final long maxBytes;
     private final List<Observer> observers = new ArrayList<>();
     private final Map<Class<?>, Object> companions = new HashMap<>();
     private Predicate<Operation> omitted = operation -> false;
-    private long bytes;
     /* The batch that is being applied, or null for a message of the log. */
     private @Nullable Prepared applying;
     private @Nullable Problem found;
@@ -44,12 +47,16 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     ContainerReplica(Source source, ChannelTypes types) throws ProtocolException {
         maxBytes = source.maxBytes();
         SummaryNode.Tree tree = CompressedSummary.expand(source.summary().tree());
-        bytes = require(MemoryEstimate.of(tree));
+        bytes = MemoryEstimate.of(tree);
+        if (bytes > source.capacity()) {
+            throw new TooLarge(bytes, source.capacity());
+        }
         surroundings = new Unconnected(source.documentId());
         container = Loader.read(new ContainerServices(surroundings, surroundings, surroundings, types,
                 ContainerOptions.DEFAULT, ContainerServices.READER), ContainerSchema.builder().build(),
                 source.summary());
         base = SummaryBase.of(source.summary());
+        measured = new ContainerSize(this, maxBytes);
         checks = new ReplicaChecks(container, source.sessionUsers());
         garbage = new Garbage(container, tree, base.sequenceNumber());
         observers.add(garbage);
@@ -87,6 +94,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     @Override
     public long bytes() {
         return bytes;
+    }
+
+    @Override
+    public ReplicaSize size() {
+        return measured;
     }
 
     @Override
@@ -305,6 +317,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         @Override
         public List<Operation> operations() {
             return operations;
+        }
+
+        @Override
+        public long bytes() {
+            return size;
         }
 
         @Override

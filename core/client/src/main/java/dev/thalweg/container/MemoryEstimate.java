@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
@@ -24,6 +25,10 @@ final class MemoryEstimate {
             values += c == ',' || c == '{' || c == '[' ? 1 : 0;
         }
         return (long) PER_CHARACTER * json.length() + PER_VALUE * values;
+    }
+
+    static long ofContent(SharedObject<?, ?> object) {
+        return PER_FOLDER + of(object.snapshot().toJson());
     }
 
     static long of(SequencedMessage message) {

@@ -80,6 +80,16 @@ final class References {
         return new LinkedHashSet<>(unreached.keySet());
     }
 
+    /** Returns the channels of these candidates. */
+    Set<Channel> unreachedChannels() {
+        Set<Channel> channels = new HashSet<>();
+        for (Candidate candidate : unreached.values()) {
+            channels.addAll(candidate.channels);
+            candidate.stores.forEach(store -> channels.addAll(store.channels().values()));
+        }
+        return channels;
+    }
+
     /** Reaches a candidate, and everything that it refers to. */
     void reach(String id) {
         found(id);

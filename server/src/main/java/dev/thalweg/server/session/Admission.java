@@ -2,8 +2,11 @@ package dev.thalweg.server.session;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaSize;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.Limit;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +93,9 @@ final class Admission {
         try {
             Decision unreadable = null;
             if (messages.getFirst().type() != MessageType.SUMMARIZE || messages.size() > 1) {
+                if (limited(member.client())) {
+                    replica.require();
+                }
                 Replica state = replica.get(unwritten);
                 try {
                     edit = state == null ? null : state.prepare(messages);
@@ -162,7 +169,20 @@ final class Admission {
             return ask(submission, user);
         }
         Decision known = Decision.of(edit.problem());
-        return known instanceof Decision.Accept ? ask(submission, user).conclude(edit) : known;
+        if (!(known instanceof Decision.Accept)) {
+            return known;
+        }
+        // Other edits are stored unchecked when the document has become too large for a replica.
+        ReplicaSize size = edit.replica().size();
+        Supplier<Decision> growth = size.mayExceed(edit)
+                && (limited(submission.client()) || context.replicas().summaries().reserved(key)) ? size.before(edit)
+                        : null;
+        Decision decision = ask(submission, user).conclude(edit);
+        return growth != null && decision instanceof Decision.Accept ? growth.get() : decision;
+    }
+
+    private static boolean limited(Client client) {
+        return !Scopes.contain(client.scopes(), Scopes.WRITE);
     }
 
     private Decision ask(Submission submission, String user) throws Exception {

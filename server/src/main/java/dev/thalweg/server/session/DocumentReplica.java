@@ -29,6 +29,8 @@ final class DocumentReplica {
     /* Set only during a round, so that an evicted replica is garbage. */
     private @Nullable Replica current;
     private @Nullable String unreadable;
+    private boolean required;
+    private long capacity;
     private long loadedBytes;
     private long loadNanos;
 
@@ -57,8 +59,7 @@ final class DocumentReplica {
         if (replica == null) {
             return;
         }
-        if (replica.bytes() > replicas.maxBytes()
-                || summarized && replica.bytes() > MAX_GROWTH * loadedBytes + SMALL) {
+        if (replica.bytes() > capacity || summarized && replica.bytes() > MAX_GROWTH * loadedBytes + SMALL) {
             discard();
         } else {
             replicas.keep(this, replica);
@@ -72,13 +73,19 @@ final class DocumentReplica {
      */
     @Nullable
     Replica get(List<LoggedMessage> unwritten) throws StoreException {
-        if (current == null && unreadable == null) {
+        if (current == null && (unreadable == null || replicas.capacity(key, required) > capacity)) {
+            unreadable = null;
             load(unwritten);
         }
         return current;
     }
 
-    /** Returns why the document cannot be read, or null. Only a new summary can change that. */
+    /** Notes that edits must be checked although the document may have no rules. See {@link Replicas#capacity}. */
+    void require() {
+        required = true;
+    }
+
+    /** Returns why the document cannot be read, or null. Only a new summary or a higher capacity changes that. */
     @Nullable
     String unreadable() {
         return unreadable;
@@ -114,7 +121,8 @@ final class DocumentReplica {
     private void load(List<LoggedMessage> unwritten) throws StoreException {
         long start = System.nanoTime();
         try {
-            Replica replica = replicas.read(key, sessionUsers);
+            capacity = replicas.capacity(key, required);
+            Replica replica = replicas.read(key, capacity, sessionUsers);
             if (replica == null) {
                 unreadable = "it has no summary";
                 return;

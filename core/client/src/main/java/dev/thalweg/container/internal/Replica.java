@@ -31,11 +31,18 @@ public interface Replica {
     /**
      * What a replica is loaded from.
      *
-     * @param maxBytes     the {@linkplain #bytes estimate} that neither the summary nor one batch may exceed
+     * @param maxBytes     the {@linkplain #bytes estimate} that one batch may not exceed, and the limit of {@link #size}
+     * @param capacity     the estimate that the summary may not exceed
      * @param sessionUsers the users of the ID compressor's sessions by session. The replica updates it. Summaries do
      *                     not contain that, so pass the same map to the next replica of the document
      */
-    record Source(String documentId, StoredSummary summary, long maxBytes, Map<String, String> sessionUsers) {}
+    record Source(String documentId, StoredSummary summary, long maxBytes, long capacity,
+            Map<String, String> sessionUsers) {
+        /** Creates a source whose capacity is {@code maxBytes}. */
+        public Source(String documentId, StoredSummary summary, long maxBytes, Map<String, String> sessionUsers) {
+            this(documentId, summary, maxBytes, maxBytes, sessionUsers);
+        }
+    }
 
     /** Thrown before data is parsed that would need more memory than is permitted. */
     final class TooLarge extends RuntimeException {
@@ -113,6 +120,9 @@ public interface Replica {
         /** Returns the operations that could be decoded, in order. */
         List<Operation> operations();
 
+        /** Returns what it adds to the {@linkplain Replica#bytes estimate} of the replica. */
+        long bytes();
+
         /** Returns the problem that is known so far, or null. Most are found only by {@link #apply}. */
         @Nullable
         Problem problem();
@@ -187,6 +197,9 @@ public interface Replica {
 
     /** Returns an estimate of its memory in bytes. It grows with each operation. */
     long bytes();
+
+    /** Returns the means to measure and limit its size. */
+    ReplicaSize size();
 
     /**
      * Returns why not all channels of a data store can be read and reached by handles, or null if they can.

@@ -47,6 +47,7 @@ public final class Replicas {
     /* By owner, the least recently used one first. */
     private final Map<Object, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
+    private volatile long maxBytes;
 
     /** @param threads run each task at once, however many others are running */
     public Replicas(DocumentStore store, ResourceLimits limits, Executor threads) {
@@ -55,6 +56,8 @@ public final class Replicas {
         this.threads = threads;
         collection = new CollectionControl(store);
         memory = limits.get(Limit.REPLICA_MEMORY);
+        // A low limit makes replicas leave sooner, but must not switch off the checks.
+        maxBytes = Math.max(memory, Limit.REPLICA_MEMORY.defaultValue());
     }
 
     /** Adds a check for the batches of all documents, after the existing ones. */
@@ -104,10 +107,27 @@ public final class Replicas {
         return threads;
     }
 
-    /** Returns the estimated memory in bytes above which a document has no replica. */
+    /**
+     * Returns the estimated memory in bytes above which a document has no replica, or cannot grow if its edits must be
+     * checked.
+     */
     public long maxBytes() {
-        // A low limit makes replicas leave sooner, but must not switch off the checks.
-        return Math.max(memory, Limit.REPLICA_MEMORY.defaultValue());
+        return maxBytes;
+    }
+
+    /** Changes {@link #maxBytes} for the replicas that are loaded afterwards, so that a test need not fill the heap. */
+    public void maxBytes(long limit) {
+        maxBytes = limit;
+    }
+
+    /**
+     * Returns the estimated memory in bytes above which a document has no replica.
+     *
+     * @param required whether an edit waits that must be checked. Such a document, like one with rules, is also loaded if
+     *                 it exceeds {@link #maxBytes}, because no edit could make it smaller otherwise
+     */
+    public long capacity(DocumentKey document, boolean required) {
+        return required || summaries.reserved(document) ? 2 * maxBytes : maxBytes;
     }
 
     /**
@@ -117,17 +137,22 @@ public final class Replicas {
      * @throws ProtocolException if the service cannot read the document
      */
     public @Nullable Replica read(DocumentKey document) throws StoreException, ProtocolException {
-        return read(document, new HashMap<>());
+        return read(document, capacity(document, false), new HashMap<>());
     }
 
-    /** Does the same with the {@linkplain Replica.Source users of id sessions} that earlier replicas have seen. */
-    public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers)
+    /** Does the same with a {@link #capacity}, and the {@linkplain Replica.Source users of id sessions} so far. */
+    public @Nullable Replica read(DocumentKey document, long capacity, Map<String, String> sessionUsers)
             throws StoreException, ProtocolException {
-        return read(document, sessionUsers, LogReader.END);
+        return read(document, capacity, sessionUsers, LogReader.END);
     }
 
     /** Does the same with the latest summary and only the messages up to a sequence number. */
     public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers, int last)
+            throws StoreException, ProtocolException {
+        return read(document, capacity(document, false), sessionUsers, last);
+    }
+
+    private @Nullable Replica read(DocumentKey document, long capacity, Map<String, String> sessionUsers, int last)
             throws StoreException, ProtocolException {
         String latest = store.ref(document, document.documentId());
         if (latest == null) {
@@ -139,9 +164,9 @@ public final class Replicas {
                 throw new ProtocolException("the summary " + latest + " is missing");
             }
             Replica replica = load(new Replica.Source(document.documentId(),
-                    new StoredSummary(latest, objects.readWithoutAttachments(commit.tree())), maxBytes(),
+                    new StoredSummary(latest, objects.readWithoutAttachments(commit.tree())), maxBytes, capacity,
                     sessionUsers));
-            follow(document, replica, last);
+            follow(document, replica, last, capacity);
             return replica;
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + latest + " of " + document, e);
@@ -161,6 +186,13 @@ public final class Replicas {
 
     /** Applies the stored messages up to a sequence number to a temporary replica. Blocks. */
     public void follow(DocumentKey document, Replica replica, int last) throws StoreException, ProtocolException {
+        follow(document, replica, last, capacity(document, false));
+    }
+
+    private void follow(DocumentKey document, Replica replica, int last, long capacity)
+            throws StoreException, ProtocolException {
+        // Without this distance, each further operation could cause a measurement.
+        long usable = capacity - capacity / 16;
         LogReader log = new LogReader(store, document, replica.sequenceNumber(), last);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
@@ -171,8 +203,8 @@ public final class Replicas {
                 // It has closed the replica, as it closes every client.
                 throw new ProtocolException(problem.reason());
             }
-            if (replica.bytes() > maxBytes()) {
-                throw new Replica.TooLarge(replica.bytes(), maxBytes());
+            if (replica.bytes() > capacity && replica.size().measure() > usable) {
+                throw new Replica.TooLarge(replica.bytes(), usable);
             }
         }
     }
