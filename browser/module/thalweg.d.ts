@@ -587,7 +587,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /**
      * Uploads binary data that is too large for a value.
      *
-     * @returns a handle to store in the document
+     * @returns a handle to store in the document. It rejects with the reason if the service refuses the attachment
      */
     uploadBlob(bytes: Uint8Array, options?: WaitOptions): Promise<Handle>;
     readBlob(handle: Handle, options?: WaitOptions): Promise<Bytes>;
@@ -662,7 +662,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     connected(options?: WaitOptions): Promise<void>;
     /**
      * Resolves once the service has stored all local edits. Rejects if the document is closed or becomes read-only before, with
-     * status 403 if the service rejects an edit, and while it refuses a blob that is in the store.
+     * status 403 if the service rejects an edit, and while it refuses a blob that is in the store. A rejection that no listener
+     * and no waiting call has received makes the next call reject.
      */
     synced(options?: WaitOptions): Promise<void>;
     /** Resolves once the {@link OpenOptions.store} has all local edits. Rejects if it fails, or if there is none. */

@@ -54,8 +54,13 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private @Nullable Presence presence;
     private @Nullable ServiceAudience audience;
 
-    /** A caller of {@link #synced}, and the latest batch that its container had then. */
-    private record Waiting(Outcome<@Nullable Void> answer, BatchOrder order, int latest) {}
+    /** A caller of {@link #synced}, and the latest batch that its container had then, or -1 to ignore rejections. */
+    private record Waiting(Answer<?> caller, Outcome<@Nullable Void> answer, BatchOrder order, int latest) {
+        /* Another thread may have made the edit after the caller began to wait. */
+        boolean isRejected(BatchOrder reporting) {
+            return latest >= 0 && caller.awaited() && reporting.rejected() <= (order == reporting ? latest : 0);
+        }
+    }
 
     /**
      * @param container attached; used through this object only
@@ -95,12 +100,9 @@ final class ContainerDocument<T> extends SharedDocument<T> {
             }
         });
         Subscription unusedRejections = opened.onRejectedEdit(edit -> {
-            // Another thread may have made the edit after a caller began to wait.
-            BatchOrder order = opened.batchOrder();
-            List<Outcome<@Nullable Void>> answers = takeWaiting(
-                    each -> order.rejected() <= (each.order() == order ? each.latest() : 0));
+            List<Outcome<@Nullable Void>> answers = takeWaiting(each -> each.isRejected(opened.batchOrder()));
             try {
-                reportRejected(edit);
+                reportRejected(edit, !answers.isEmpty());
             } finally {
                 answers.forEach(answer -> answer.failed(RejectedEdits.failure(edit)));
             }
@@ -334,11 +336,20 @@ final class ContainerDocument<T> extends SharedDocument<T> {
 
     @Override
     void whenSynced(Answer<@Nullable Void> asked) {
+        await(asked, container.batchOrder().latest());
+    }
+
+    @Override
+    void whenDecided(Answer<@Nullable Void> asked) {
+        await(asked, -1);
+    }
+
+    private void await(Answer<@Nullable Void> asked, int latest) {
         Outcome<@Nullable Void> answer = stored == null ? asked : stored.<@Nullable Void>unlessBlobRefused(asked);
         if (container.dirty() && cannotSend()) {
             answer.failed(readOnlyFailure());
         } else if (container.dirty()) {
-            waiting.add(new Waiting(answer, container.batchOrder(), container.batchOrder().latest()));
+            waiting.add(new Waiting(asked, answer, container.batchOrder(), latest));
             container.flush();
         } else {
             answer.succeeded(null);

@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import java.util.ArrayDeque;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -21,6 +22,8 @@ final class EventLoop implements Timers {
     private final long started;
     /* The loop whose thread this one uses, or null if it has its own. */
     private final @Nullable EventLoop owner;
+    /* The tasks that follow the current one. Used on the loop's thread only. */
+    private final ArrayDeque<Runnable> following;
     private volatile @Nullable Thread thread;
     private volatile boolean ended;
     private volatile boolean warned;
@@ -34,6 +37,7 @@ final class EventLoop implements Timers {
         origin = System.currentTimeMillis();
         started = System.nanoTime();
         owner = null;
+        following = new ArrayDeque<>();
         executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread created = new Thread(task, name);
             created.setDaemon(true);
@@ -46,6 +50,7 @@ final class EventLoop implements Timers {
     private EventLoop(EventLoop owner) {
         this.owner = owner;
         log = owner.log;
+        following = owner.following;
         executor = owner.executor;
         origin = owner.origin;
         started = owner.started;
@@ -83,6 +88,15 @@ final class EventLoop implements Timers {
     }
 
     @Override
+    public void afterTurn(Runnable task) {
+        if (inside()) {
+            following.add(unlessEnded(task));
+        } else {
+            schedule(0, task);
+        }
+    }
+
+    @Override
     public void requireThread() {
         if (!inside() && !warned) {
             warned = true;
@@ -103,6 +117,11 @@ final class EventLoop implements Timers {
             @Override
             public Subscription schedule(double delayMillis, Runnable task) {
                 return EventLoop.this.schedule(delayMillis, task);
+            }
+
+            @Override
+            public void afterTurn(Runnable task) {
+                EventLoop.this.afterTurn(task);
             }
 
             @Override
@@ -155,10 +174,12 @@ final class EventLoop implements Timers {
 
     private Runnable guarded(Runnable task) {
         return () -> {
-            try {
-                task.run();
-            } catch (Throwable e) {
-                log.log(System.Logger.Level.ERROR, "a task of the client failed", e);
+            for (Runnable next = task; next != null; next = following.poll()) {
+                try {
+                    next.run();
+                } catch (Throwable e) {
+                    log.log(System.Logger.Level.ERROR, "a task of the client failed", e);
+                }
             }
         };
     }

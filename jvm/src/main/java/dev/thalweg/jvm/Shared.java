@@ -80,6 +80,11 @@ public abstract class Shared<T> implements AutoCloseable {
             succeeded(result);
         }
 
+        /** Returns whether the caller has neither cancelled the future nor let it time out. */
+        boolean awaited() {
+            return !future.isDone();
+        }
+
         private void fail(Throwable reason) {
             owner.pending.remove(this);
             future.completeExceptionally(reason);

@@ -56,10 +56,14 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * Returns a future that completes when the service has stored all edits made so far. It waits while there is no connection.
      * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}, with code 403 if the user may not write or the
      * service has {@linkplain #onRejectedEdit rejected} one, and with the service's code while that refuses an
-     * attachment in the store.
+     * attachment in the store. A rejection that no listener and no waiting call has received fails the next call.
      */
     public final CompletableFuture<@Nullable Void> synced() {
-        return future(this::whenSynced);
+        return future(answer -> {
+            if (!rejections.failIfUnreceived(answer)) {
+                whenSynced(answer);
+            }
+        });
     }
 
     /**
@@ -118,8 +122,15 @@ public abstract class SharedDocument<T> extends Shared<T> {
         return () -> platform().execute(subscription::cancel);
     }
 
-    /** Reports a rejection now, or when there is a listener. */
-    final void reportRejected(RejectedEdit edit) {
+    /**
+     * Reports a rejection now, or when there is a listener.
+     *
+     * @param awaited whether a caller of {@link #synced} receives it
+     */
+    final void reportRejected(RejectedEdit edit, boolean awaited) {
+        if (awaited) {
+            rejections.awaited(RejectedEdits.failure(edit));
+        }
         if (!rejections.tell(edit)) {
             System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
                     "an edit of {0} was rejected: {1}", name(), edit.reason());
@@ -163,12 +174,12 @@ public abstract class SharedDocument<T> extends Shared<T> {
     /**
      * Uploads an attachment of a service document. Put its handle into a map or a tree.
      *
-     * @return fails with a {@link ServiceException} if the service refuses it, and with an {@link IllegalStateException}
-     *         if the document is read-only or local-first
+     * @return fails with a {@link ServiceException} that has the reason if the service refuses it, and with an
+     *         {@link IllegalStateException} if the document is read-only or local-first
      */
     public final CompletableFuture<Handle> uploadBlob(byte[] bytes) {
         byte[] copy = bytes.clone();
-        return ask((value, answer) -> serviceDocument("attachments").uploadBlob(copy, answer));
+        return ask((value, answer) -> serviceDocument("attachments").uploadBlob(copy, rejections.awaiting(answer)));
     }
 
     /**
@@ -462,6 +473,11 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     abstract void whenSynced(Answer<@Nullable Void> answer);
 
+    /** Does the same, but goes on waiting for the later edits when one is rejected. */
+    void whenDecided(Answer<@Nullable Void> answer) {
+        whenSynced(answer);
+    }
+
     abstract void setConnected(boolean connected);
 
     abstract ConnectionState state();
@@ -511,7 +527,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
             if (ended() || disconnected || !hasPendingEdits()) {
                 finished.run();
             } else {
-                var unused = this.<@Nullable Void>future(this::whenSynced)
+                var unused = this.<@Nullable Void>future(this::whenDecided)
                         .whenComplete((nothing, error) -> finished.run());
             }
         });

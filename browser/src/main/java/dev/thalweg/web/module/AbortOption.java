@@ -37,6 +37,12 @@ final class AbortOption {
         return listener != null && isAborted(signal);
     }
 
+    /** Whether the options of a method have a signal that was aborted. */
+    static boolean aborted(JSObject options) {
+        JSObject signal = Js.member(options, "signal");
+        return !Js.missing(signal) && isAborted(signal);
+    }
+
     /** Stops listening, because the method has a result. */
     void end() {
         if (listener != null) {

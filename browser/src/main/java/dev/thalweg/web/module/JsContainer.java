@@ -79,7 +79,10 @@ public final class JsContainer {
                 }
             }
         });
-        Subscription unusedRejections = container.onRejectedEdit(edit -> unsent.rejected(edit));
+        Subscription unusedRejections = container.onRejectedEdit(edit -> {
+            writes.rejected(edit);
+            unsent.rejected(edit);
+        });
         Subscription unusedRefusals = container.onEditRefused(edit -> {
             if (store == null) {
                 refusals++;
@@ -169,7 +172,9 @@ public final class JsContainer {
     @JSExport
     public JSPromise<Object> uploadBlob(JSObject bytes, JSObject options) {
         return this.<Handle>start(options,
-                writes.whilePermitted(outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), outcome), late -> {}),
+                writes.whilePermitted(
+                        outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), unsent.rejections.awaiting(outcome)),
+                        late -> {}),
                 handle -> Js.out(handle.toJson()));
     }
 
@@ -322,7 +327,8 @@ public final class JsContainer {
     @JSExport
     public JSPromise<Object> synced(JSObject options) {
         return this.<Boolean>start(options,
-                outcome -> writes.whenSynced(store == null ? outcome : store.unlessBlobRefused(outcome)),
+                outcome -> writes.whenSynced(options, unsent.rejections,
+                        store == null ? outcome : store.unlessBlobRefused(outcome)),
                 done -> Js.undefined());
     }
 

@@ -14,7 +14,7 @@ import org.teavm.jso.JSObject;
  * any. The containers that replace each other share it.
  */
 final class JsUnsentEdits {
-    private final RejectedEdits rejections = new RejectedEdits();
+    final RejectedEdits rejections = new RejectedEdits();
     private List<UnsentEdit> waiting = new ArrayList<>();
     private @Nullable JSObject listener;
 

@@ -3,8 +3,10 @@ package dev.thalweg.web.module;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.Listeners;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -24,6 +26,7 @@ final class PendingWrites {
 
     private final Container container;
     private final PendingPromises pending = new PendingPromises();
+    private final Listeners<RejectedEdit> rejected = new Listeners<>();
 
     PendingWrites(Container container) {
         this.container = container;
@@ -34,13 +37,28 @@ final class PendingWrites {
         });
     }
 
-    /** Reports when no edit is pending. Fails if one of those that are pending now is rejected. */
-    void whenSynced(Outcome<Boolean> outcome) {
+    /** Fails the promises that wait for a rejected edit. */
+    void rejected(RejectedEdit edit) {
+        rejected.tell(edit);
+    }
+
+    /**
+     * Reports when no edit is pending. Fails if one of those that are pending now is rejected, or if nobody has received an
+     * earlier rejection.
+     *
+     * @param options those of the promise, whose signal tells whether the caller still waits
+     */
+    void whenSynced(JSObject options, RejectedEdits reports, Outcome<Boolean> outcome) {
+        if (reports.failIfUnreceived(outcome)) {
+            return;
+        }
         int latest = container.batchOrder().latest();
+        boolean[] failed = {false};
         this.<Boolean>whilePermitted(done -> {
-            Subscription rejections = container.onRejectedEdit(edit -> {
-                if (container.batchOrder().rejected() <= latest) {
-                    done.failed(RejectedEdits.failure(edit));
+            Subscription rejections = rejected.add(edit -> {
+                if (container.batchOrder().rejected() <= latest && !failed[0] && !AbortOption.aborted(options)) {
+                    failed[0] = true;
+                    reports.awaiting(done).failed(RejectedEdits.failure(edit));
                 }
             });
             until(() -> !container.dirty(), Outcome.then(done, synced -> {

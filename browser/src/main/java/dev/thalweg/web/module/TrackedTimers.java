@@ -40,6 +40,11 @@ final class TrackedTimers implements Timers {
         };
     }
 
+    @Override
+    public void afterTurn(Runnable task) {
+        timers.afterTurn(task);
+    }
+
     /** Runs a task in a later turn of the event loop in which no task without a delay is pending. */
     void whenIdle(Runnable task) {
         timers.schedule(0, () -> {

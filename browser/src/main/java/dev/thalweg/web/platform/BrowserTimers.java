@@ -3,6 +3,7 @@ package dev.thalweg.web.platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import org.teavm.jso.JSBody;
+import org.teavm.jso.browser.TimerHandler;
 import org.teavm.jso.browser.Window;
 
 /** The browser's clock and timers. */
@@ -30,6 +31,21 @@ public final class BrowserTimers implements Timers {
         int timer = Window.setTimeout(task::run, delayMillis);
         return () -> Window.clearTimeout(timer);
     }
+
+    @Override
+    public void afterTurn(Runnable task) {
+        afterMicrotasks(task::run);
+    }
+
+    /*
+     * A timer would run after the events that are waiting. No hook marks the end of the microtasks, so a chain of them
+     * lets code continue first that awaits settled promises.
+     */
+    @JSBody(params = "task", script = """
+            var left = 50;
+            function next() { if (left-- > 0) Promise.resolve().then(next); else task(); }
+            next();""")
+    private static native void afterMicrotasks(TimerHandler task);
 
     @JSBody(script = "return performance.timeOrigin + performance.now();")
     private static native double awake();

@@ -9,6 +9,14 @@ public interface Timers {
     Subscription schedule(double delayMillis, Runnable task);
 
     /**
+     * Runs a task when the current one has ended, before other tasks that are waiting. By default, it is scheduled without a
+     * delay, so it runs after them.
+     */
+    default void afterTurn(Runnable task) {
+        schedule(0, task);
+    }
+
+    /**
      * Called before each edit. Where a program has several threads, an implementation throws an {@link IllegalStateException} if
      * the caller is not on the client's thread.
      */

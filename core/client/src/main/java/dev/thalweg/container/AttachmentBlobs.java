@@ -180,10 +180,15 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     @Override
     public void rollback(PendingOp operation) {
+        fail(operation, Failure.temporary(0, "the batch with the upload was rolled back"));
+    }
+
+    /** Fails the upload that has made an operation, if there is one. */
+    void fail(PendingOp operation, Failure failure) {
         if (operation instanceof PendingOp.AttachBlob blob) {
             Outcome<Handle> outcome = uploads.remove(blob.localId());
             if (outcome != null) {
-                outcome.failed(Failure.temporary(0, "the batch with the upload was rolled back"));
+                outcome.failed(failure);
             }
         }
     }

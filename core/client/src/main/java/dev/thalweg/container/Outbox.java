@@ -64,7 +64,7 @@ final class Outbox {
         bytes += bytes(operation);
         if (!scheduled && depth == 0) {
             scheduled = true;
-            timers.schedule(0, () -> {
+            timers.afterTurn(() -> {
                 scheduled = false;
                 flush();
             });

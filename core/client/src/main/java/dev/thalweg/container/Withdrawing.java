@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
@@ -85,6 +86,9 @@ final class Withdrawing {
         }
         others.addAll(allocations);
         for (int i = others.size() - 1; i >= 0; i--) {
+            if (reason != null) {
+                container.parts.blobs.fail(others.get(i), RejectedEdits.failure(reason));
+            }
             others.get(i).owner().rollback(others.get(i));
         }
         if (reason != null && !edits.isEmpty()) {

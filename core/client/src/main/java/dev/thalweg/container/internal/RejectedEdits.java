@@ -3,28 +3,69 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application's listeners for rejected edits. Edits from a store can be rejected before it has added one, so the
- * latest rejections wait for the first listener.
+ * latest rejections wait for the first listener. If nobody has received one, the next call of {@code synced} fails.
  */
 public final class RejectedEdits {
     private static final int MAX_WAITING = 1_000;
 
     private final List<Listener<RejectedEdit>> listeners = new ArrayList<>();
     private final List<RejectedEdit> waiting = new ArrayList<>();
+    private @Nullable Failure unreceived;
+    private @Nullable Failure awaited;
 
     /** Returns the failure for callers that wait for the edit. */
     public static Failure failure(RejectedEdit edit) {
-        return Failure.permanent(403, "the edit was rejected: " + edit.reason());
+        return failure(edit.reason());
+    }
+
+    /** Returns the failure for callers that wait for an edit which was rejected for a reason. */
+    public static Failure failure(String reason) {
+        return Failure.permanent(403, "the edit was rejected: " + reason);
+    }
+
+    /** Notes that a waiting caller receives a failure, which may be that of the rejection that is told next. */
+    public void awaited(Failure failure) {
+        awaited = failure;
+    }
+
+    /** Returns the outcome for an operation that fails if its edit is rejected, before that is told. */
+    public <T> Outcome<T> awaiting(Outcome<T> outcome) {
+        return new Outcome<>() {
+            @Override
+            public void succeeded(T value) {
+                outcome.succeeded(value);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                awaited(failure);
+                outcome.failed(failure);
+            }
+        };
+    }
+
+    /** Fails an outcome if there was a rejection that nobody has received, and returns whether it did. */
+    public boolean failIfUnreceived(Outcome<?> outcome) {
+        Failure failure = unreceived;
+        unreceived = null;
+        if (failure != null) {
+            outcome.failed(failure);
+        }
+        return failure != null;
     }
 
     /** Adds a listener, and passes the waiting rejections to it. */
     public Subscription add(Listener<RejectedEdit> listener) {
+        unreceived = null;
         while (!waiting.isEmpty()) {
             listener.on(waiting.remove(0));
         }
@@ -34,6 +75,10 @@ public final class RejectedEdits {
 
     /** Notifies the listeners. Returns false if there is none, and the rejection waits. */
     public boolean tell(RejectedEdit edit) {
+        if (listeners.isEmpty() && unreceived == null && !failure(edit).equals(awaited)) {
+            unreceived = failure(edit);
+        }
+        awaited = null;
         if (!listeners.isEmpty()) {
             ThrowableCollector.forEach(new ArrayList<>(listeners), listener -> listener.on(edit));
             return true;
