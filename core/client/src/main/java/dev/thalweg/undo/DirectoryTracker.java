@@ -165,6 +165,21 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         return path.equals("/") ? all() : below.getOrDefault(path, Set.of());
     }
 
+    /* The undo of a later deletion must not bring the value back. */
+    @Override
+    void writeWithdrawn(WriteHistory history, Write write) {
+        String path = path(history.location);
+        String key = key(history.location, path);
+        Write below = Write.remaining(write);
+        for (PendingDeletion deletion : deletions) {
+            DeletionPart part = deletion.deleted;
+            if (below != null && part.tops.get(history) == write) {
+                part.tops.put(history, below);
+                part.content.put(path, key, below.value, part.path);
+            }
+        }
+    }
+
     @Override
     void historyChanged(WriteHistory history, boolean added) {
         for (String path = path(history.location); path.length() > 1; path = parent(path)) {

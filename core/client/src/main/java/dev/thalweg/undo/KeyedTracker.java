@@ -92,6 +92,8 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         private final @Nullable Step step;
         /** The cleared scope, or null if this is not a clear. */
         private @Nullable String scope;
+        /** For an undo or redo, the top of the history that it has left. */
+        private @Nullable Write left;
 
         PendingWrites(@Nullable Step step) {
             this.step = step;
@@ -150,6 +152,9 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             for (HistoryChange change : changes) {
                 if (change.write != null && step != null) {
                     change.history.remove(change.write);
+                    writeWithdrawn(change.history, change.write);
+                } else if (left != null) {
+                    change.history.replace(change.before, left);
                 }
                 if (change.part != null) {
                     change.part.withdrawn = true;
@@ -200,13 +205,13 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         @Override
         @Nullable
         Reason revert(List<Runnable> back) {
-            return move(write, write.below, null, back);
+            return move(write, Write.remaining(write.below), null, back);
         }
 
         @Override
         @Nullable
         Reason reapply(List<Runnable> back) {
-            return move(write.below, write, write, back);
+            return move(Write.remaining(write.below), write, write, back);
         }
 
         private @Nullable Reason move(@Nullable Write from, @Nullable Write to, @Nullable Write redone,
@@ -222,7 +227,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             });
             history.top = to;
             history.repairs = 0;
-            writeTop(history, redone);
+            writeTop(history, redone, from);
             return null;
         }
 
@@ -358,7 +363,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             channel.driver().afterThisMessage(() -> {
                 history.references--;
                 if (!closed && history.pending == 0 && unavailable(history.location) == null) {
-                    writeTop(history, null);
+                    writeTop(history, null, null);
                 }
                 removeIfUnused(history);
             });
@@ -375,21 +380,23 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         Write before = history.top;
         back.add(() -> history.top = before);
         history.top = new Write(value, null, null);
-        writeTop(history, null);
+        writeTop(history, null, null);
     }
 
     /**
      * Writes the top of a history to the DDS if it is not the visible value.
      *
      * @param redone the write that is redone, or null
+     * @param left   the previous top if this is an undo or redo, or null
      */
-    private void writeTop(WriteHistory history, @Nullable Write redone) {
+    private void writeTop(WriteHistory history, @Nullable Write redone, @Nullable Write left) {
         history.restoredByUndo = redone == null;
         JsonValue value = history.top.value;
         if (Objects.equals(read(history.location), value)) {
             return;
         }
         PendingWrites writes = new PendingWrites(null);
+        writes.left = left;
         writes.changes.add(new HistoryChange(history, redone, null, history.top));
         try {
             perform(writes, () -> write(history.location, value));
@@ -433,6 +440,9 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             }
         }
     }
+
+    /** Called when a write of the application has been withdrawn. */
+    void writeWithdrawn(WriteHistory history, Write write) {}
 
     /** Called when a history has been added or removed. */
     void historyChanged(WriteHistory history, boolean added) {}

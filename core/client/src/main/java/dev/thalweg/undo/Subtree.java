@@ -26,18 +26,8 @@ final class Subtree {
      */
     void apply(DirectoryOperation operation, String here) {
         switch (operation) {
-            case DirectoryOperation.Set set -> {
-                Subtree at = at(set.path(), here);
-                if (at != null) {
-                    at.values.put(set.key(), set.value());
-                }
-            }
-            case DirectoryOperation.Delete delete -> {
-                Subtree at = at(delete.path(), here);
-                if (at != null) {
-                    at.values.remove(delete.key());
-                }
-            }
+            case DirectoryOperation.Set set -> put(set.path(), set.key(), set.value(), here);
+            case DirectoryOperation.Delete delete -> put(delete.path(), delete.key(), null, here);
             case DirectoryOperation.Clear clear -> {
                 Subtree at = at(clear.path(), here);
                 if (at != null) {
@@ -56,6 +46,16 @@ final class Subtree {
                     at.children.remove(delete.name());
                 }
             }
+        }
+    }
+
+    /** Sets a key of the directory at a path, or deletes it for null. {@code here} is the path of this one. */
+    void put(String path, String key, @Nullable JsonValue value, String here) {
+        Subtree at = at(path, here);
+        if (at != null && value != null) {
+            at.values.put(key, value);
+        } else if (at != null) {
+            at.values.remove(key);
         }
     }
 

@@ -121,22 +121,36 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
 
     @Override
     public final void dropped(O operation) {
+        if (manager.finishWithdrawal()) {
+            return;
+        }
         for (PendingEdit edit : pendingEdits) {
             if (edit.current == operation && !edit.done) {
                 edit.done = true;
-                if (edit.withdrawing) {
-                    edit.withdrawn();
-                    manager.removeWithdrawn();
-                } else {
-                    edit.completed();
-                }
+                edit.completed();
                 return;
+            }
+        }
+    }
+
+    /** Ends the withdrawn edits, newest first, because each may have built on the ones before it. */
+    final void finishWithdrawal() {
+        List<PendingEdit> edits = new ArrayList<>(pendingEdits);
+        pendingEdits.clear();
+        for (int i = edits.size() - 1; i >= 0; i--) {
+            PendingEdit edit = edits.get(i);
+            if (edit.withdrawing && !edit.done) {
+                edit.done = true;
+                edit.withdrawn();
+            } else {
+                pendingEdits.addFirst(edit);
             }
         }
     }
 
     @Override
     public final List<Object> withdrawing(Object operation) {
+        manager.withdrawing.add(this);
         List<Object> reverting = new ArrayList<>();
         Part part = null;
         for (PendingEdit edit : pendingEdits) {

@@ -71,7 +71,9 @@ final class TreeTracker extends Tracker<ChannelOperation> {
 
         @Override
         public void dropped(ChannelOperation operation) {
-            manager.removeWithdrawn();
+            if (!manager.finishWithdrawal()) {
+                manager.removeWithdrawn();
+            }
         }
 
         @Override

@@ -17,7 +17,9 @@ import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.UndoOutcome.Skipped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,8 @@ public final class UndoRedoStackManager {
     /** The part that is being undone or redone. */
     @Nullable
     Part applying;
+    /** The trackers of the channels whose edits are being withdrawn. */
+    final Set<Tracker<?>> withdrawing = new LinkedHashSet<>();
     private final Container container;
     private final int limit;
     private final ArrayDeque<Step> undo = new ArrayDeque<>();
@@ -258,6 +262,21 @@ public final class UndoRedoStackManager {
             }
             tell();
         }
+    }
+
+    /**
+     * Updates the trackers of all channels after a withdrawal, and then the stacks, because a step can span channels.
+     *
+     * @return false if there was nothing to update
+     */
+    boolean finishWithdrawal() {
+        if (withdrawing.isEmpty()) {
+            return false;
+        }
+        withdrawing.forEach(Tracker::finishWithdrawal);
+        withdrawing.clear();
+        removeWithdrawn();
+        return true;
     }
 
     /** Removes the parts whose edits were withdrawn, wherever they are, and the steps that have no others. */

@@ -31,11 +31,23 @@ final class WriteHistory {
         /** The operation while it is pending. */
         @Nullable
         Object operation;
+        /** Once the write has been withdrawn, the one that was below it. */
+        @Nullable
+        Write successor;
 
         Write(@Nullable JsonValue value, @Nullable Write below, @Nullable Step step) {
             this.value = value;
             this.below = below;
             this.step = step;
+        }
+
+        /** Returns a write, or the one that has taken its place if it was withdrawn. */
+        static @Nullable Write remaining(@Nullable Write write) {
+            Write remaining = write;
+            while (remaining != null && remaining.successor != null) {
+                remaining = remaining.successor;
+            }
+            return remaining;
         }
     }
 
@@ -56,12 +68,20 @@ final class WriteHistory {
 
     /** Removes a write from the stack, wherever it is. */
     void remove(Write write) {
-        if (top == write && write.below != null) {
-            top = write.below;
+        write.successor = write.below;
+        replace(write, write.below);
+    }
+
+    /** Puts the later writes, or the top if there are none, on another write than they were made on. */
+    void replace(Write assumed, @Nullable Write actual) {
+        if (top == assumed && actual != null) {
+            top = actual;
+            return;
         }
-        for (Write above = top; above != null; above = above.below) {
-            if (above.below == write) {
-                above.below = write.below;
+        for (Write above = top; above != null && above != actual; above = above.below) {
+            if (above.below == assumed) {
+                above.below = actual;
+                return;
             }
         }
     }

@@ -46,6 +46,7 @@ final class Cell {
     /** Removes a sequenced write. Older ones will not be sequenced any more. */
     void acknowledge(Write write) {
         write.older = null;
+        write.restores = null;
         remove(write);
     }
 

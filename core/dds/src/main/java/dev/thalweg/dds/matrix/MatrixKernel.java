@@ -135,13 +135,14 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
         record(operation, write.row, write.column);
         Cells.open(write.row, write.column).add(write);
         operation.write = write;
+        write.restores = operation.restores;
         events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
         return events.take();
     }
 
     private static void record(MatrixOperation operation, Line row, Line column) {
         if (operation.revertible != null) {
-            operation.revertible.add(row, column, Cells.shown(Cells.get(row, column)));
+            operation.revertible.add(row, column, ShownValue.of(Cells.get(row, column)));
         }
     }
 
@@ -234,7 +235,7 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
     }
 
     /* Reports a change, unless the cell is not shown. */
-    private MatrixEvent.@Nullable CellChanged changed(Line row, Line column, @Nullable JsonValue value) {
+    MatrixEvent.@Nullable CellChanged changed(Line row, Line column, @Nullable JsonValue value) {
         int rowPosition = row.position();
         int columnPosition = rowPosition < 0 ? -1 : column.position();
         if (columnPosition < 0) {

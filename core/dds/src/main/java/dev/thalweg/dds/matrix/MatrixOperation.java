@@ -31,6 +31,9 @@ public final class MatrixOperation implements ChannelOperation {
     /** Whether an empty group is sent for now; see {@link SharedMatrix#send}. */
     boolean deferred;
     boolean reverts;
+    /** For a write that reverts, the value that it brings back. */
+    @Nullable
+    ShownValue restores;
     /** Whether it comes from a store, which does not say whether it reverts another one. */
     boolean restored;
     @Nullable

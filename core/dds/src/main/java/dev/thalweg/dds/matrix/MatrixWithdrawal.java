@@ -3,11 +3,13 @@ package dev.thalweg.dds.matrix;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.SequenceWithdrawal;
 import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +51,32 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
             Axis crossing = operation.axis == kernel.rows ? kernel.columns : kernel.rows;
             return mayBeUndone.contains(operation) && returning.contains(crossing) ? null : operation;
         }
+        if (write.restores != null) {
+            restore(operation, write, write.restores.remaining().value());
+        }
         write.afterRows = remaining(write.afterRows);
         write.afterColumns = remaining(write.afterColumns);
         return lostLines.contains(write.row.lines) || lostLines.contains(write.column.lines) ? null : operation;
     }
 
+    /* An undo that would bring back a withdrawn value brings back the one before it. */
+    private void restore(MatrixOperation operation, Write write, @Nullable JsonValue value) {
+        if (!Objects.equals(value, write.value)) {
+            write.value = value;
+            operation.value = value;
+            if (write.newer == null && !write.lost) {
+                kernel.changed(write.row, write.column, value);
+            }
+        }
+    }
+
     @Override
     protected void discard(MatrixOperation operation) {
+        Write write = operation.write;
+        if (write != null && !write.row.forgotten() && !write.column.forgotten()
+                && Cells.get(write.row, write.column) instanceof Cell cell) {
+            write.withdrawnFor = ShownValue.of(cell, write.older);
+        }
         Axis axis = operation.axis;
         if (axis != null) {
             operation.stamps.forEach(stamp -> before.put(stamp, axis.sequence.pendingBefore(stamp)));

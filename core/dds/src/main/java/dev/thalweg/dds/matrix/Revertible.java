@@ -6,6 +6,7 @@ import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Revertible {
     private sealed interface Change {}
 
-    private record CellChange(Line row, Line column, @Nullable JsonValue before) implements Change {}
+    private record CellChange(Line row, Line column, ShownValue before) implements Change {}
 
     private record LinesChange(Axis axis, Tracked lines) implements Change {}
 
@@ -26,7 +27,7 @@ public final class Revertible {
         this.matrix = matrix;
     }
 
-    void add(Line row, Line column, @Nullable JsonValue before) {
+    void add(Line row, Line column, ShownValue before) {
         changes.add(new CellChange(row, column, before));
     }
 
@@ -48,7 +49,7 @@ public final class Revertible {
             for (int i = changes.size() - 1; i >= 0; i--) {
                 switch (changes.get(i)) {
                     case CellChange cell -> redo.write(cell.row.currentPosition(), cell.column.currentPosition(),
-                            cell.before, true);
+                            cell.before.remaining(), true);
                     case LinesChange change -> change.lines.revert(edit -> redo.edit(change.axis, edit));
                 }
             }
@@ -56,9 +57,11 @@ public final class Revertible {
         return redo.changes.isEmpty() ? null : redo;
     }
 
-    private void write(int row, int column, @Nullable JsonValue value, boolean recorded) {
+    private void write(int row, int column, ShownValue value, boolean recorded) {
         if (row >= 0 && column >= 0) {
-            send(matrix.writing(row, column, value), recorded);
+            MatrixOperation operation = matrix.writing(row, column, value.value());
+            operation.restores = value;
+            send(operation, recorded);
         }
     }
 
@@ -82,14 +85,16 @@ public final class Revertible {
         axis.cells.forEach(original, (other, content) -> {
             JsonValue value = Cells.shown(content);
             if (value != null) {
-                writes.add(axis.rows ? new Write(copy, other, value) : new Write(other, copy, value));
+                Write write = axis.rows ? new Write(copy, other, value) : new Write(other, copy, value);
+                write.restores = ShownValue.of(content);
+                writes.add(write);
             }
         });
         for (Write write : writes) {
             int row = write.row.position();
             int column = write.column.position();
             if (row >= 0 && column >= 0) {
-                write(row, column, write.value, false);
+                write(row, column, Objects.requireNonNull(write.restores), false);
             } else if (!write.row.forgotten() && !write.column.forgotten()) {
                 // The line that crosses is removed. The value is not sent, but returns if that is reverted as well.
                 write.unsent = true;

@@ -9,7 +9,8 @@ final class Write {
     final Line row;
     final Line column;
     /** Null if it clears the cell. */
-    final @Nullable JsonValue value;
+    @Nullable
+    JsonValue value;
     /** The newest pending edits of rows and of columns when it was made. */
     @Nullable
     Stamp afterRows;
@@ -24,6 +25,12 @@ final class Write {
     Write older;
     @Nullable
     Write newer;
+    /** If it is a part of an undo, the value that it brings back. */
+    @Nullable
+    ShownValue restores;
+    /** Once it has been withdrawn, what the cell would have shown without it. */
+    @Nullable
+    ShownValue withdrawnFor;
 
     Write(Line row, Line column, @Nullable JsonValue value) {
         this.row = row;

@@ -13,6 +13,7 @@ final class IntervalUndo {
     private final Positions positions;
     private final IntervalEdit edit;
     private final @Nullable SequenceInterval before;
+    private JsonObject propertiesBefore;
     private final @Nullable SequenceInterval after;
     /* The start and end before the edit, then those after it. */
     private final List<Anchor> anchors = new ArrayList<>();
@@ -23,6 +24,7 @@ final class IntervalUndo {
         this.edit = edit;
         this.before = before;
         this.after = after;
+        propertiesBefore = before == null ? JsonObject.EMPTY : before.properties();
         follow(before);
         follow(after);
     }
@@ -44,17 +46,31 @@ final class IntervalUndo {
         boolean placed = length > 0 && before.start() >= 0 && before.end() >= 0;
         if (after == null) {
             return now != null || !placed ? null
-                    : new IntervalEdit(IntervalEdit.Kind.ADD, edit.label(), edit.id(), start, end, before.properties());
+                    : new IntervalEdit(IntervalEdit.Kind.ADD, edit.label(), edit.id(), start, end, propertiesBefore);
         }
         if (now == null) {
             return null;
         }
         boolean moves = edit.start() != null && placed && now.start() == position(2, length)
                 && now.end() == position(3, length);
-        JsonObject values = Properties.reverting(before.properties(), after.properties(), now.properties());
+        JsonObject values = Properties.reverting(propertiesBefore, after.properties(), now.properties());
         return !moves && values.size() == 0 ? null
                 : new IntervalEdit(IntervalEdit.Kind.CHANGE, edit.label(), edit.id(), moves ? start : null,
                         moves ? end : null, values);
+    }
+
+    /** Makes the undo also revert an earlier change of the same interval, which is being withdrawn. */
+    void skip(IntervalUndo withdrawn) {
+        if (!edit.id().equals(withdrawn.edit.id()) || withdrawn.after == null) {
+            return;
+        }
+        propertiesBefore = Properties.set(propertiesBefore,
+                Properties.reverting(withdrawn.propertiesBefore, withdrawn.after.properties(), propertiesBefore));
+        for (int i = 0; i < 2; i++) {
+            if (positions.gap(anchors.get(i)) == positions.gap(withdrawn.anchors.get(i + 2))) {
+                anchors.set(i, positions.gapAnchor(positions.gap(withdrawn.anchors.get(i)), null, true)).release();
+            }
+        }
     }
 
     private int position(int anchor, int length) {

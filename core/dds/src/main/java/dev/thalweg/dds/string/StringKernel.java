@@ -211,6 +211,30 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
     @Override
     public Withdrawal<StringOperation, StringEvent> withdrawal() {
         return new SequenceWithdrawal<>(this, events) {
+            /* What reverts the pending edits of intervals, newest first. */
+            private final List<IntervalUndo> undos = new ArrayList<>();
+
+            @Override
+            protected List<StringEvent> setAside(StringOperation operation) {
+                if (operation.revertible != null && operation.revertible.interval != null) {
+                    undos.add(operation.revertible.interval);
+                }
+                return super.setAside(operation);
+            }
+
+            @Override
+            protected void discard(StringOperation operation) {
+                IntervalUndo lost = operation.revertible == null ? null : operation.revertible.interval;
+                if (lost != null) {
+                    int later = undos.indexOf(lost);
+                    undos.remove(lost);
+                    for (int i = 0; i < later; i++) {
+                        undos.get(i).skip(lost);
+                    }
+                }
+                super.discard(operation);
+            }
+
             @Override
             protected @Nullable StringOperation again(StringOperation operation) {
                 IntervalEdit edit = operation.interval;

@@ -32,6 +32,8 @@ public final class Sequence {
     final ArrayDeque<Stamp> pending = new ArrayDeque<>();
     /** The number of edits that were sent for the pending stamps. */
     int pendingSent;
+    /** The number of pending edits that were rolled back while later ones stayed. */
+    int withdrawals;
     /** The sender of this client's newest acknowledged edit. */
     Sender self = Stamp.NOBODY;
     /** The newest sequence number and the order of the newest pending stamp at {@link Reordering#mark}. */
@@ -99,6 +101,10 @@ public final class Sequence {
         stamp.order = previous == null ? Stamp.FIRST_PENDING : previous.order + 1;
         pending.addLast(stamp);
         pendingSent += stamp.sentCount();
+        if (tracked != null) {
+            tracked.stamp = stamp;
+            stamp.tracked = tracked;
+        }
         if (edit instanceof SequenceEdit.Insert insert) {
             Run left = unitBefore(insert.position(), null);
             Run run = newRun(insert, stamp);
@@ -166,6 +172,7 @@ public final class Sequence {
         if (pending.pollFirst() != stamp) {
             throw new IllegalStateException("edit " + sequenceNumber + " is not the oldest pending one");
         }
+        stamp.tracked = null;
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         if (stamp.edit == null) {
@@ -284,6 +291,7 @@ public final class Sequence {
                 older.addFirst(each);
             }
             older.forEach(pending::addFirst);
+            withdrawals++;
         }
         dropAbandoned();
         pendingSent -= stamp.sentCount();
@@ -292,6 +300,9 @@ public final class Sequence {
 
     /** Returns the edits that replace a pending one after a reconnect. Called for all of them, oldest first. */
     public List<SequenceEdit> resubmit(Stamp stamp, int reference) {
+        if (stamp.tracked != null) {
+            stamp.tracked.renew();
+        }
         List<SequenceEdit> edits = Rewriting.pending(this, stamp);
         pendingSent += edits.size() - stamp.sentCount();
         stamp.rewritten = edits;
@@ -546,6 +557,11 @@ public final class Sequence {
     }
 
     private static JsonObject withPending(Run run) {
+        return withPending(run, Integer.MAX_VALUE);
+    }
+
+    /** Returns the properties of a run with the pending annotations before an order. */
+    static JsonObject withPending(Run run, int before) {
         Link oldestFirst = null;
         int missing = run.pendingAnnotations;
         for (Link link = run.annotations; link != null && missing > 0; link = link.next) {
@@ -556,7 +572,7 @@ public final class Sequence {
         }
         JsonObject properties = run.sequencedProperties;
         for (Link link = oldestFirst; link != null; link = link.next) {
-            if (link.stamp.edit instanceof SequenceEdit.Annotate annotate) {
+            if (link.stamp.edit instanceof SequenceEdit.Annotate annotate && link.stamp.order < before) {
                 properties = Properties.apply(properties, annotate);
             }
         }

@@ -25,6 +25,9 @@ public final class Stamp extends RunSet {
     List<SequenceEdit> rewritten;
     /** The ends of an obliterate. */
     Obliterations.@Nullable Range range;
+    /** While it is pending, what reverts it. */
+    @Nullable
+    Tracked tracked;
     /** Whether a summary had only the effect of the edit, so that its positions must be computed. */
     boolean reconstructed;
     int sequenceNumber = PENDING;

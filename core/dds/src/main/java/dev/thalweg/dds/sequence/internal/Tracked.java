@@ -20,6 +20,9 @@ public final class Tracked extends RunSet {
         Stamp apply(SequenceEdit edit);
     }
 
+    /** The edit once it has been applied. */
+    @Nullable
+    Stamp stamp;
     private final Sequence sequence;
     private final SequenceEdit edit;
     /*
@@ -27,6 +30,8 @@ public final class Tracked extends RunSet {
      * their position, also before those of units that were to their left.
      */
     private @Nullable Anchor gap;
+    /* The value of Sequence.withdrawals for which the gap and the tags are right. */
+    private int withdrawals;
 
     /** Creates an empty set for an edit of text that is about to be applied. */
     public Tracked(Sequence sequence, SequenceEdit edit) {
@@ -41,6 +46,7 @@ public final class Tracked extends RunSet {
     public Tracked(Sequence sequence, SequenceEdit edit, boolean behind) {
         this.sequence = sequence;
         this.edit = edit;
+        withdrawals = sequence.withdrawals;
         if (edit instanceof SequenceEdit.Remove remove) {
             gap = sequence.positions().gapAnchor(behind ? remove.end() : remove.start(), null, behind);
         } else if (edit instanceof SequenceEdit.Obliterate obliterate) {
@@ -66,6 +72,7 @@ public final class Tracked extends RunSet {
 
     /** Reverts what is left of the edit. Units and properties that have changed since are left alone. */
     public void revert(Editor editor) {
+        renew();
         List<Run> runs = inOrder();
         if (gap != null) {
             restore(runs, sequence.positions().gap(gap), gap.forward ? runs.size() - 1 : 0, editor);
@@ -78,6 +85,35 @@ public final class Tracked extends RunSet {
             }
         }
         edits.forEach(editor::apply);
+    }
+
+    /** Makes the undo of a pending edit independent of the earlier ones that have been withdrawn. */
+    void renew() {
+        Stamp own = stamp;
+        if (withdrawals == sequence.withdrawals || own == null || !own.pending() || expired) {
+            return;
+        }
+        withdrawals = sequence.withdrawals;
+        List<Run> runs = own.inOrder();
+        if (gap != null && !runs.isEmpty()) {
+            // Units that were removed next to the gap may be back.
+            View view = View.before(own);
+            Run last = runs.get(runs.size() - 1);
+            boolean behind = gap.forward;
+            gap.release();
+            gap = sequence.positions().gapAnchor(
+                    behind ? RunTree.before(last, view) + last.lengthIn(view) : RunTree.before(runs.get(0), view), view,
+                    behind);
+        } else if (edit instanceof SequenceEdit.Annotate annotate) {
+            for (Run run : runs) {
+                Tag others = null;
+                for (Tag tag = run.tags; tag != null; tag = tag.next()) {
+                    others = tag.set() == this ? others : new Tag(tag.set(), tag.before(), tag.after(), others);
+                }
+                JsonObject before = Sequence.withPending(run, own.order);
+                run.tags = new Tag(this, before, Properties.apply(before, annotate), others);
+            }
+        }
     }
 
     private void addInverse(Run run, List<SequenceEdit> edits) {
@@ -145,6 +181,7 @@ public final class Tracked extends RunSet {
 
     /** Ends the tracking. */
     public void release() {
+        stamp = null;
         if (gap != null) {
             gap.release();
         }

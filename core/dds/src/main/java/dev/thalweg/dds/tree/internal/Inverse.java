@@ -51,4 +51,13 @@ record Inverse(@Nullable Node node, @Nullable Place place) {
         commit.inverse = inverse;
         return inverse;
     }
+
+    /** Finds anew what undoes an applied commit, because earlier ones that its author saw have been withdrawn. */
+    static void renew(Commit commit) {
+        if (commit.inverse != null) {
+            commit.inverse = null;
+            commit.firstOrder = Math.min(commit.firstOrder, commit.revision.order);
+            of(commit);
+        }
+    }
 }

@@ -64,6 +64,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     @Override
     protected List<TreeEvent> finished(List<TreeEvent> all) {
         kernel.encodePending();
+        timeline.pending.forEach(Inverse::renew);
         return all;
     }
 }
