@@ -213,6 +213,13 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Vert.x declares Jackson 3 only if Maven itself runs on a JDK 21 or newer. -->
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -615,6 +622,10 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <manifest>
+                <!-- They name the JDK that runs Maven. -->
+                <addDefaultEntries>false</addDefaultEntries>
+              </manifest>
               <manifestEntries>
                 <Automatic-Module-Name>${thalweg.module}</Automatic-Module-Name>
               </manifestEntries>

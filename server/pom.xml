@@ -32,6 +32,12 @@
       <artifactId>vertx-core</artifactId>
     </dependency>
     <dependency>
+      <!-- For Vert.x, whichever JDK runs Maven. -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>
