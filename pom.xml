@@ -60,7 +60,6 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
-    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- One date in every archive, so that two builds of one commit are the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -105,11 +104,6 @@
     <vertx.version>5.1.6</vertx.version>
     <!-- The version that vertx-core uses. -->
     <netty.version>4.2.17.Final</netty.version>
-
-    <!-- Error Prone with NullAway. "./dev test" puts -nowarn in their place, which compiles in a fraction of the time. -->
-    <thalweg.check.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DoNotCallSuggester:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidInlineTag:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.thalweg -XepOpt:NullAway:JSpecifyMode=true</thalweg.check.main>
-    <!-- Each compiler process needs seconds to load Error Prone, so only the profile javac applies it to tests. -->
-    <thalweg.check.test>-nowarn</thalweg.check.test>
 
     <!-- The compiler runs in a process of its own, because Maven may run on a JDK that is too old. See the profile javac. -->
     <thalweg.javac.fork>true</thalweg.javac.fork>
@@ -526,65 +520,15 @@
             <fork>${thalweg.javac.fork}</fork>
             <proc>none</proc>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options,-path,-classfile,-this-escape,-overloads</arg>
-              <!-- Errors in Javadoc of public and protected members: unknown parameters, broken links, bad HTML. -->
-              <arg>-Xdoclint:all/protected,-missing</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${thalweg.check.main}</arg>
+              <!-- The profile lint reports warnings. -->
+              <arg>-nowarn</arg>
+              <arg>-XDsuppressNotes</arg>
               <!-- A compiler that runs for seconds does not live to see the second tier pay: this halves its time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <failOnWarning>false</failOnWarning>
-                <compilerArgs combine.self="override">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>${thalweg.check.test}</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -822,8 +766,6 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <thalweg.web.groups>demo,page,module</thalweg.web.groups>
-        <thalweg.check.main>-nowarn</thalweg.check.main>
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <spotless.check.skip>true</spotless.check.skip>
         <impsort.skip>true</impsort.skip>
       </properties>
@@ -839,11 +781,67 @@
       <properties>
         <skipTests>true</skipTests>
         <thalweg.web.groups>demo,page,module</thalweg.web.groups>
-        <thalweg.check.main>-nowarn</thalweg.check.main>
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <spotless.check.skip>true</spotless.check.skip>
         <impsort.skip>true</impsort.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- For "./dev lint": javac's warnings, Error Prone and NullAway, which make compiling five times as slow. The classes
+           have a folder of their own, so that no other build makes Maven regard a source as checked. Maven must run on a
+           JDK 21 or newer; jvm.config opens its compiler to Error Prone. -->
+      <id>lint</id>
+      <properties>
+        <thalweg.web.skip>true</thalweg.web.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <showWarnings>true</showWarnings>
+              <failOnWarning>true</failOnWarning>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.self="override">
+                <arg>-Xlint:all,-processing,-serial,-options,-path,-classfile,-this-escape,-overloads</arg>
+                <!-- Errors in Javadoc of public and protected members: unknown parameters, broken links, bad HTML. -->
+                <arg>-Xdoclint:all/protected,-missing</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DoNotCallSuggester:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidInlineTag:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.thalweg -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <failOnWarning>false</failOnWarning>
+                  <compilerArgs combine.self="override">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- What "./dev release" adds to every library. -->
@@ -957,7 +955,6 @@
       </activation>
       <properties>
         <thalweg.javac.fork>false</thalweg.javac.fork>
-        <thalweg.check.test>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</thalweg.check.test>
         <!-- The one on the path may be older. -->
         <thalweg.exec.java>${java.home}/bin/java</thalweg.exec.java>
       </properties>
