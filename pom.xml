@@ -542,6 +542,9 @@
             <runOrder>reversealphabetical</runOrder>
             <argLine>${thalweg.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Many tests provoke errors that are logged. The output of each class is next to its report. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <printSummary>false</printSummary>
             <systemPropertyVariables>
               <thalweg.root>${maven.multiModuleProjectDirectory}</thalweg.root>
             </systemPropertyVariables>
@@ -555,6 +558,9 @@
             <runOrder>reversealphabetical</runOrder>
             <argLine>${thalweg.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Many tests provoke errors that are logged. The output of each class is next to its report. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <printSummary>false</printSummary>
             <systemPropertyVariables>
               <thalweg.root>${maven.multiModuleProjectDirectory}</thalweg.root>
             </systemPropertyVariables>
