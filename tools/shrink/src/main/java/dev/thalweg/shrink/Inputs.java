@@ -1,14 +1,18 @@
 package dev.thalweg.shrink;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Detects whether a program was compiled from the same classes before, so that a build can reuse it. */
@@ -19,19 +23,35 @@ final class Inputs {
         this.classes = classes;
     }
 
-    /** Reads every class on a class path. */
+    /** Reads every file on a class path. A module has the same digest as a folder and as a jar. */
     static Inputs of(List<String> classPath) throws IOException {
         MessageDigest digest = sha256();
         for (String entry : classPath) {
-            List<Path> files = new ArrayList<>();
-            try (Stream<Path> all = Files.walk(Path.of(entry))) {
-                all.filter(Files::isRegularFile).sorted().forEach(files::add);
-            }
-            for (Path file : files) {
-                digest.update(Files.readAllBytes(file));
+            Path path = Path.of(entry);
+            if (Files.isDirectory(path)) {
+                read(path, digest);
+            } else {
+                try (FileSystem jar = FileSystems.newFileSystem(path)) {
+                    read(jar.getPath("/"), digest);
+                }
             }
         }
         return new Inputs(HexFormat.of().formatHex(digest.digest()));
+    }
+
+    private static void read(Path root, MessageDigest digest) throws IOException {
+        Map<String, Path> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(root)) {
+            all.filter(Files::isRegularFile).forEach(
+                    file -> files.put(root.relativize(file).toString().replace(File.separatorChar, '/'), file));
+        }
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            // Maven adds these when it packs a folder.
+            if (!file.getKey().equals("META-INF/MANIFEST.MF") && !file.getKey().startsWith("META-INF/maven/")) {
+                digest.update(file.getKey().getBytes(StandardCharsets.UTF_8));
+                digest.update(Files.readAllBytes(file.getValue()));
+            }
+        }
     }
 
     /** Returns whether the files of a program exist and were compiled from these inputs. */
