@@ -128,7 +128,7 @@
 
     <!-- Which rows of the tables programs.txt are compiled for the browser, and when. Scripts select others with -D. -->
     <thalweg.web.skip>false</thalweg.web.skip>
-    <thalweg.web.groups>demo,page,module,notes</thalweg.web.groups>
+    <thalweg.web.groups>demo,page,module</thalweg.web.groups>
     <thalweg.web.targets>all</thalweg.web.targets>
     <thalweg.phase.programs>process-classes</thalweg.phase.programs>
     <thalweg.phase.stock>prepare-package</thalweg.phase.stock>
@@ -771,7 +771,6 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <thalweg.web.groups>demo,page,module</thalweg.web.groups>
         <spotless.check.skip>true</spotless.check.skip>
         <impsort.skip>true</impsort.skip>
       </properties>
@@ -786,7 +785,6 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <thalweg.web.groups>demo,page,module</thalweg.web.groups>
         <spotless.check.skip>true</spotless.check.skip>
         <impsort.skip>true</impsort.skip>
       </properties>

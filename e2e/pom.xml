@@ -123,20 +123,6 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- Only for the build order: it compiles the samples of earlier releases. -->
-      <groupId>dev.thalweg</groupId>
-      <artifactId>thalweg-released</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -205,6 +191,20 @@
         <thalweg.it.excluded/>
       </properties>
       <dependencies>
+        <dependency>
+          <!-- Only for the build order: it compiles the samples of earlier releases. -->
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-released</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <dependency>
           <!-- Only for the build order: BoardSampleIT runs its jar. -->
           <groupId>org.example</groupId>

@@ -22,6 +22,7 @@ class AccessibilityIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
+    @Tag("slow")
     @Test
     void everythingCanBeDoneWithTheKeyboard() {
         DemoPage demo = browser.open("", "");

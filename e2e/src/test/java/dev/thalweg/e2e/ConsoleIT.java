@@ -184,6 +184,7 @@ class ConsoleIT {
         return page.locator("[data-key='" + key + "'] dd");
     }
 
+    @Tag("slow")
     @Test
     void theFirstLinkIsValidOnce() {
         Page page = console("overview");
@@ -238,6 +239,7 @@ class ConsoleIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void sendsATestToAWebhook() throws Exception {
         BlockingQueue<String> received = new LinkedBlockingQueue<>();
@@ -263,6 +265,7 @@ class ConsoleIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void comparesTwoSummaries() throws Exception {
         try (ThalwegClient writer = client("tinylicious", "12345");
@@ -290,6 +293,7 @@ class ConsoleIT {
         assertThat(page.locator("[data-change=removed]")).hasText("gaugesremoved1removed");
     }
 
+    @Tag("slow")
     @Test
     void showsTheHistoryAsText() throws Exception {
         DocumentType<SharedString> type = DocumentType.of(parts -> parts.object("notes", SharedString.TYPE));
@@ -325,6 +329,7 @@ class ConsoleIT {
         assertThat(page.locator(".history :is(img, i, ins b)")).hasCount(0);
     }
 
+    @Tag("slow")
     @Test
     void deletesADocumentAfterItsNameWasTyped() throws Exception {
         String id = "<script>alert(1)";
@@ -368,6 +373,7 @@ class ConsoleIT {
         assertThat(later).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void deletesALocalFirstDocumentAndTellsItsClient() throws Exception {
         try (ThalwegClient client = client("tinylicious", "12345")) {
@@ -384,6 +390,7 @@ class ConsoleIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void ownersSeeTheirTenantAndViewersNothing() {
         Page page = console("tenants");
@@ -410,6 +417,7 @@ class ConsoleIT {
         assertThat(status(viewer, "console/documents")).isEqualTo(403);
     }
 
+    @Tag("slow")
     @Test
     void aUserSetsAPasswordWithALinkAndChangesTheirName() {
         Page page = console("users");
@@ -429,6 +437,7 @@ class ConsoleIT {
         assertThat(heading(noor)).hasText("Noor <b>Khan</b>");
     }
 
+    @Tag("slow")
     @Test
     void closesAConnectionToALocalFirstDocument() throws Exception {
         try (ThalwegClient client = client("tinylicious", "12345")) {
@@ -446,6 +455,7 @@ class ConsoleIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void sharesOneDocumentAndWithdrawsIt() throws Exception {
         Page page = console("tenants", new NewContextOptions().setBypassCSP(true));
@@ -478,6 +488,7 @@ class ConsoleIT {
     }
 
     /* The address of this connection would be resolved to the one that deletes the service document. */
+    @Tag("slow")
     @Test
     void theIdOfAConnectionCannotSelectAnotherRoute() throws Exception {
         double now = System.currentTimeMillis() / 1000.0;

@@ -26,6 +26,7 @@ class LayoutIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
+    @Tag("slow")
     @Test
     void aLaptopShowsBothClientsAndTheRaceButtonWithoutScrolling() {
         Page page = browser.visit(browser.server().address("/?latency=0"),

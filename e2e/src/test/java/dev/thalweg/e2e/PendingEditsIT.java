@@ -29,6 +29,7 @@ class PendingEditsIT {
         demo.converges();
     }
 
+    @Tag("slow")
     @Test
     void editsOfADisconnectedClientAreMerged() {
         demo.client("b").toggleLink();

@@ -91,6 +91,7 @@ class PresencePanelIT {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @OneTarget("js")
     void presenceIsSharedThroughTheService(String target) {

@@ -70,6 +70,7 @@ class ReleasedDataIT {
                 .setStorageState(stored));
     }
 
+    @Tag("slow")
     @Test
     void thePageHasItsTextAndTables() throws Exception {
         try (StaticServer host = StaticServer.of(ROOT.resolve("web/target/site"))) {
@@ -105,6 +106,7 @@ class ReleasedDataIT {
                   .sort().join(", ")""", copy);
     }
 
+    @Tag("slow")
     @Test
     void theNotesOfTwoTabsAreMerged() throws Exception {
         try (ChildProcess sample = Samples.run("notes", List.of("--port", "0"))) {
@@ -138,6 +140,7 @@ class ReleasedDataIT {
         }
     }
 
+    @Tag("slow")
     @Test
     void theStoredTextHasTheUnsentEditsOfTwoTabs(@TempDir Path directory) throws Exception {
         browser.expect("/api/|/sync|WebSocket|40[45]");

@@ -43,6 +43,7 @@ class StringPanelIT {
                 .as("the cursor of %s at %d", of, position).isOne());
     }
 
+    @Tag("slow")
     @Test
     void typedTextIsPendingUntilItIsSequencedAndCursorsFollowIt() {
         showsCaret("b", "A", 24);

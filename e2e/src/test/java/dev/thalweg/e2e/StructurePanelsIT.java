@@ -439,6 +439,7 @@ class StructurePanelsIT {
         demo.converges(buoys);
     }
 
+    @Tag("slow")
     @Test
     void bothTargetsHaveAllPanelsAndShareDocuments() {
         List<String> all = List.of("map", "text", "counter", "pn-counter", "or-map", "claims", "directory", "cell",

@@ -3,6 +3,7 @@ package dev.thalweg.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -11,6 +12,7 @@ class SummaryIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
+    @Tag("slow")
     @ParameterizedTest
     @OneTarget("wasm-gc")
     void aClientReloadsFromTheSummary(String target) {

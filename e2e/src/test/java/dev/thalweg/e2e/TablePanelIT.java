@@ -138,6 +138,7 @@ class TablePanelIT {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @OneTarget("wasm-gc")
     void browsersSynchronizeThroughTheService(String target) {

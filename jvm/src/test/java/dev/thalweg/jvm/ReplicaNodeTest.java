@@ -44,6 +44,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -151,6 +152,7 @@ class ReplicaNodeTest {
                 .isInstanceOf(CompletionException.class).cause().isInstanceOf(type).hasMessageContaining(message);
     }
 
+    @Tag("slow")
     @Test
     void replicatesAndNamesNodesThatMissAWrite() {
         Shared<DistributedData> river = store(open("river"));
@@ -179,6 +181,7 @@ class ReplicaNodeTest {
         assertThat(items(store(open("river")))).containsExactly("tea");
     }
 
+    @Tag("slow")
     @Test
     void sendsAndStoresAllEditsBeforeItCloses() {
         ReplicaNode river = open("river");
@@ -199,6 +202,7 @@ class ReplicaNodeTest {
         assertThat(items(store(open("river")))).hasSize(100);
     }
 
+    @Tag("slow")
     @Test
     void entitiesContinueWithTheirEvents() {
         nodes.remove("weir");
@@ -218,6 +222,7 @@ class ReplicaNodeTest {
                 () -> assertThat(again.<Integer>read(ReplicatedEntity::state)).isEqualTo(17));
     }
 
+    @Tag("slow")
     @Test
     void closingCompletesEverythingPending() {
         ReplicaNode river = open("river");
@@ -231,6 +236,7 @@ class ReplicaNodeTest {
         river.close();
     }
 
+    @Tag("slow")
     @Test
     void canBeClosedOnItsOwnThread() {
         ReplicaNode river = open("river");
@@ -244,6 +250,7 @@ class ReplicaNodeTest {
         assertThat(items(store(open("river")))).containsExactly("eggs", "tea");
     }
 
+    @Tag("slow")
     @Test
     void reportsAnotherSecret() {
         List<String> logged = new CopyOnWriteArrayList<>();
@@ -276,6 +283,7 @@ class ReplicaNodeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void rejectsWhatCannotBeOpened() throws IOException {
         assertThatThrownBy(() -> ReplicaNode.open("pond", nodes, SECRET, folder))
@@ -312,6 +320,7 @@ class ReplicaNodeTest {
         assertThat(items(store)).isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void usesOtherMessengersAndJournals() throws IOException {
         List<Shared<DistributedData>> stores = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -46,6 +47,7 @@ class MainTest {
                 .POST(BodyPublishers.ofString("{\"document\":\"d\"}")).build(), BodyHandlers.ofString());
     }
 
+    @Tag("slow")
     @Test
     void reportsInvalidArguments() throws Exception {
         rejects(2, "--memory and --data cannot be combined", "--memory", "--data", data.toString());
@@ -67,6 +69,7 @@ class MainTest {
         rejects(1, file + " is a file, not a directory", "--port", "0", "--data", file.toString());
     }
 
+    @Tag("slow")
     @Test
     void reportsAnOccupiedPortOrDataFolder() throws Exception {
         try (ServerProcess process = ServerProcess.start(0, data)) {
@@ -76,6 +79,7 @@ class MainTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void exitsWhenItIsOutOfMemory() throws Exception {
         try (ServerProcess process = ServerProcess.start(0, data, "--limit", "request-memory=100000000000", "--limit",
@@ -113,6 +117,7 @@ class MainTest {
                 .header("Authorization", "Bearer " + token).build(), BodyHandlers.ofString()).statusCode();
     }
 
+    @Tag("slow")
     @Test
     void issuesDemoTokensOnlyWithThePublicKeyOrOnRequest() throws Exception {
         try (ServerProcess open = ServerProcess.start(0, data.resolve("a"))) {

@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections continue when their tokens are renewed. */
@@ -55,6 +56,7 @@ class TokenRenewalTest {
         server.close();
     }
 
+    @Tag("slow")
     @Test
     void onTheSameConnection() throws Exception {
         try (ThalwegClient client = ThalwegClient.at(server.address(), "tinylicious", tokens,

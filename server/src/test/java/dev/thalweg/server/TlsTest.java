@@ -30,6 +30,7 @@ import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class TlsTest {
                 BodyHandlers.ofString());
     }
 
+    @Tag("slow")
     @Test
     void usesRenewedCertificates() throws Exception {
         try (ThalwegServer server = start(write(one, one))) {
@@ -110,6 +112,7 @@ class TlsTest {
     }
 
     /* Unlike HTTP/1.1, HTTP/2 has no header Host, which is compared with the origin of a page. */
+    @Tag("slow")
     @Test
     void pagesOfTheServiceCanUseItWithHttp2() throws Exception {
         ServerOptions options = ServerOptions.DEFAULT.withAddress("127.0.0.1", 0);
@@ -127,6 +130,7 @@ class TlsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void otherRequestsOfAConnectionDoNotExtendTheTimeForABody() throws Exception {
         ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
@@ -155,6 +159,7 @@ class TlsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void reportsUnusableFiles() throws Exception {
         TestCertificate third = TestCertificate.create(folder, "EC");

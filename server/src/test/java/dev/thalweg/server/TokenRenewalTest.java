@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections end when their tokens expire, unless the client renews them in time. */
@@ -39,6 +40,7 @@ class TokenRenewalTest {
                 (System.currentTimeMillis() + millis) / 1000.0), "12345");
     }
 
+    @Tag("slow")
     @Test
     void aClientOfADocumentIsAskedForANewTokenAndClosedWithoutOne() throws Exception {
         String document = server.create();
@@ -72,6 +74,7 @@ class TokenRenewalTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void theSameHoldsForSocketsOfLocalFirstDocuments() throws Exception {
         BlockingQueue<String> received = new LinkedBlockingQueue<>();

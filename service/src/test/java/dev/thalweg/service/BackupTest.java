@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class BackupTest {
         assertThat(files(backup)).isEqualTo(written);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"folder", "database"})
     @SuppressWarnings("try")
@@ -150,6 +152,7 @@ class BackupTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void needsOnlyARoleThatReads() throws Exception {
         Place source = StoredService.filled(StoredService.place("database", live), 1);
@@ -167,6 +170,7 @@ class BackupTest {
         assertThat(ends(0, "verify", backup)).contains(EVERYTHING);
     }
 
+    @Tag("slow")
     @Test
     void changesNothingInAFolderAndFollowsDeletions() throws Exception {
         Place source = filledFolder(2);
@@ -182,6 +186,7 @@ class BackupTest {
                 "Only the target has the local-first document tinylicious/notes");
     }
 
+    @Tag("slow")
     @Test
     void namesEachDamagedFileOfABackup() throws Exception {
         ends(0, "backup", filledFolder(2), backup);
@@ -237,6 +242,7 @@ class BackupTest {
         assertThat(ends(1, "restore", rescue, folder.resolve("restored"))).contains(description, "Restored", "1 user");
     }
 
+    @Tag("slow")
     @Test
     void namesTheLostPartsOfAFolder() throws Exception {
         Place source = filledFolder(1);
@@ -260,6 +266,7 @@ class BackupTest {
         assertThat(ends(0, "verify", source)).contains(EVERYTHING);
     }
 
+    @Tag("slow")
     @Test
     void aBackupOfABackupKeepsItsTimeAndReplacesNoLaterOne() throws Exception {
         Place source = filledFolder(1);
@@ -277,6 +284,7 @@ class BackupTest {
         assertThat(files(backup)).isEqualTo(later);
     }
 
+    @Tag("slow")
     @Test
     void refusesTheWrongSourceAndTarget() throws Exception {
         Place source = filledFolder(1);
@@ -301,6 +309,7 @@ class BackupTest {
         assertThat(files(backup)).isEqualTo(intact);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"folder", "database"})
     void restoresOnlyWhileNoServiceRuns(String kind) throws Exception {
@@ -319,6 +328,7 @@ class BackupTest {
         assertThat(ends(0, "backup", target, backup)).contains(EVERYTHING);
     }
 
+    @Tag("slow")
     @Test
     void completesARestoreThatWasMovingItsFiles() throws Exception {
         ends(0, "backup", filledFolder(1), backup);

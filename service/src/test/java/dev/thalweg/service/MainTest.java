@@ -17,6 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class MainTest {
         assertThat(result.errors()).contains(message);
     }
 
+    @Tag("slow")
     @Test
     void movesFromAFolderToADatabase() throws Exception {
         PostgresSettings database = TestDatabase.create();
@@ -78,6 +80,7 @@ class MainTest {
         ends(2, "must be TENANT/ID, was 'poll'", "delete", folder.toString(), "poll");
     }
 
+    @Tag("slow")
     @Test
     void rejectsTheFolderOfAnotherUser() throws Exception {
         Path data = Files.createDirectory(folder.resolve("data"));
@@ -87,6 +90,7 @@ class MainTest {
         ends(1, data + " belongs to the user ", "delete", data.toString(), "acme/plan");
     }
 
+    @Tag("slow")
     @Test
     void reportsADatabaseThatDoesNotAnswer() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -34,6 +34,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class StoredProductionTest {
         }
     }
 
+    @Tag("slow")
     @TestFactory
     List<DynamicTest> isReadCompletely() throws Exception {
         List<DynamicTest> tests = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
@@ -65,6 +66,7 @@ class WebhooksTest {
         return client.open(id, TYPE).get(60, TimeUnit.SECONDS);
     }
 
+    @Tag("slow")
     @Test
     void aTenantOfTheConfigurationHasWebhooksButNoMembers() throws Exception {
         try (Receiver receiver = new Receiver();
@@ -122,6 +124,7 @@ class WebhooksTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void limitsEventsAboutEdits() throws Exception {
         WebhookOptions hourly = new WebhookOptions(Duration.ofHours(1), Duration.ofHours(9), Duration.ofHours(1),
@@ -145,6 +148,7 @@ class WebhooksTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void reportsIdleDocumentsAfterARestart() throws Exception {
         try (Receiver receiver = new Receiver()) {
@@ -162,6 +166,7 @@ class WebhooksTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void repeatsFailedDeliveriesAndShowsThem() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
@@ -194,6 +199,7 @@ class WebhooksTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void switchesOffAWebhookThatFailsForDays() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
@@ -217,6 +223,7 @@ class WebhooksTest {
     }
 
     /** The name has a public address when it is registered, and an internal one when the event is sent. */
+    @Tag("slow")
     @Test
     void checksTheAddressOfEachConnection() throws Exception {
         AtomicReference<String> address = new AtomicReference<>("9.9.9.9");
@@ -242,6 +249,7 @@ class WebhooksTest {
     }
 
     /** The connection goes to the address that was checked, and the certificate must be that of the name. */
+    @Tag("slow")
     @Test
     void requiresACertificateOfTheHost() throws Exception {
         String store = folder.resolve("store.p12").toString();
@@ -273,6 +281,7 @@ class WebhooksTest {
     }
 
     /** The events of both services are stored once, and each is sent once. */
+    @Tag("slow")
     @Test
     void servicesShareTheWork() throws Exception {
         try (Receiver receiver = new Receiver();

@@ -3,6 +3,7 @@ package dev.thalweg.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ final class LoadRunTest {
         assertThat(figures.p50()).isPositive().isLessThanOrEqualTo(figures.p99());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"THALWEG", "BARE"})
     void allOperationsAreDeliveredAtAFixedRate(Target target) throws Exception {
