@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Runs a browser test on one compilation target, which it is given as its argument; with {@code -Pdeep} on both. {@link
- * ConformanceIT} shows that the shared code behaves equally on both, so this suits tests of what a page does with it.
+ * Runs a browser test on one compilation target, which it is given as its argument; in {@code ./dev deep} on both.
+ * {@link ConformanceIT} shows that the shared code behaves equally on both, so this suits tests of what a page does with it.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
