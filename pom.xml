@@ -544,7 +544,10 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Many tests provoke errors that are logged. The output of each class is next to its report. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <printSummary>false</printSummary>
+            <!-- Totals and failures, instead of two lines for each class. -->
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <thalweg.root>${maven.multiModuleProjectDirectory}</thalweg.root>
             </systemPropertyVariables>
@@ -560,7 +563,10 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- Many tests provoke errors that are logged. The output of each class is next to its report. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <printSummary>false</printSummary>
+            <!-- Totals and failures, instead of two lines for each class. -->
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <thalweg.root>${maven.multiModuleProjectDirectory}</thalweg.root>
             </systemPropertyVariables>

@@ -17,7 +17,7 @@ class InputsTest {
     @Test
     void aProgramIsReusedUntilAClassChangesAlsoIfItsClassesWerePacked() throws IOException {
         BrowserProgram program = BrowserProgram
-                .read(Files.writeString(folder.resolve("programs.txt"), "page a.Main js main")).getFirst();
+                .read(Files.writeString(folder.resolve("programs.txt"), "page a.Main js main")).get(0);
         Path output = Files.createFile(folder.resolve("main.js"));
         Path mark = folder.resolve("main.inputs");
         Path classes = folder.resolve("classes");
