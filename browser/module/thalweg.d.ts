@@ -616,8 +616,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      */
     onReadOnlyChanged(listener: (readOnly: boolean) => void): () => void;
     /**
-     * Whether the document is {@link readOnly} because it was locked. If it is also {@link dirty}, it differs from the locked
-     * document by edits that are sent after it is unlocked.
+     * Whether the document is locked. Unless the lock exempts a part that the user may edit, it is {@link readOnly}. If it is
+     * then also {@link dirty}, it differs from the locked document by edits that are sent after it is unlocked.
      */
     readonly locked: boolean;
     /**

@@ -718,12 +718,16 @@ export interface DocumentInfo {
 export interface LockCondition {
   /** If there are edits after it, the status is 409. */
   sequenceNumber?: number;
+  /** At most 100 parts that can still be edited. */
+  except?: string[];
 }
 
 /** Where a lock begins or ends. */
 export interface LockPosition {
   /** That of the last message before. */
   sequenceNumber: number;
+  /** The parts that the lock exempts, if any. */
+  except?: string[];
 }
 
 /** A document in a feed, and how far it has been handled. */

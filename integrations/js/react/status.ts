@@ -11,7 +11,7 @@ export interface Status {
     /** Whether all edits would survive a reload: the service has them, or the store while there is no connection. */
     readonly stored: boolean;
     readonly readOnly: boolean;
-    /** Whether the document is read-only because it was locked. If it is also `dirty`, it differs from the locked one. */
+    /** Whether the document is locked. If it is also `readOnly` and `dirty`, it differs from the locked one. */
     readonly locked?: boolean;
     /** The latest edit that the service has rejected. Each rejection is a new object. See `Container.onRejectedEdit`. */
     readonly rejected?: RejectedEdit | undefined;

@@ -377,7 +377,7 @@ public final class Container {
      * @throws IllegalStateException unless the container is connected to a locked document, or during a transaction
      */
     public void discardPending() {
-        if (!locked() || connection.state() != ConnectionState.CONNECTED || transaction() != 0) {
+        if (!locked() || !readOnly() || connection.state() != ConnectionState.CONNECTED || transaction() != 0) {
             throw new IllegalStateException("without a store, edits can be discarded only while the document is locked"
                     + " and connected, and not during a transaction");
         }
@@ -402,7 +402,7 @@ public final class Container {
         return services.client().mode() == ConnectionMode.READ || connection.readOnly();
     }
 
-    /** Returns whether the document was locked on the last connection. It is {@link #readOnly} then. */
+    /** Returns whether the document was locked on the last connection. It is {@link #readOnly} unless parts are exempt. */
     public boolean locked() {
         return Scopes.contain(connection.scopes, WriteScopes.LOCKED);
     }

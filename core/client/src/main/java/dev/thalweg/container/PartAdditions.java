@@ -5,7 +5,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +81,8 @@ final class PartAdditions {
             return;
         }
         if (container.schema.addsMissing()) {
-            missing.removeIf(key -> !mayAdd(key));
+            missing.removeIf(
+                    key -> !container.writable() || !WriteScopes.allowAdding(container.connection.scopes, key));
             if (connected()) {
                 add(missing);
             }
@@ -109,13 +109,6 @@ final class PartAdditions {
                     + (missing.isEmpty() || container.schema.addsMissing() ? "" : "; addMissing adds objects")));
             return false;
         }
-    }
-
-    /* The scopes of a locked document do not tell whether the token itself is limited, so the service decides. */
-    private boolean mayAdd(String key) {
-        List<String> scopes = container.connection.scopes;
-        return container.writable()
-                && (Scopes.contain(scopes, Scopes.WRITE) || container.locked() && WriteScopes.allow(scopes, key));
     }
 
     private void add(List<String> keys) {

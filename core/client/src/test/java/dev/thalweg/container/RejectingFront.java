@@ -60,7 +60,7 @@ final class RejectingFront {
         DeltaConnection connection = document.connect(
                 reads ? new ConnectionRequest(request.client(), ConnectionMode.READ, false) : request,
                 proxy(DeltaListener.class, (method, args) -> reads && args[0] instanceof Connected connected
-                        ? method.invoke(listener, with(connected, WriteScopes.locked(connected.claims())))
+                        ? method.invoke(listener, with(connected, WriteScopes.locked(connected.claims(), List.of())))
                         : method.invoke(listener, args)));
         boolean[] refused = {false};
         return proxy(DeltaConnection.class, (method, args) -> {

@@ -1,13 +1,20 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectError;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.MigrationClients;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.server.session.internal.LockRequest;
 import dev.thalweg.server.storage.internal.StoredLock;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The lock of an open document. Used by the rounds of its {@link Ordering} only. */
+/** The lock of an open document, and the conditions on its last edit. Used by the rounds of its {@link Ordering} only. */
 /*
  * A lock applies from its step on, which is between two batches. It is stored by the write of that round, together with
  * the edits before it, and only then confirmed.
@@ -18,38 +25,70 @@ final class DocumentLock {
     /**
      * The result of a request, which holds when its round is written.
      *
-     * @param changed whether the document was locked or unlocked by it
+     * @param changed whether it has changed the lock
      */
-    record Result(Newcomer caller, ConnectError response, boolean locked, boolean changed) {}
+    record Result(Newcomer caller, ConnectError response, StoredLock lock, boolean changed) {}
 
     private final int loadedAt;
     private final Deque<String> requests = new ArrayDeque<>();
-    private int lockedAt;
+    private StoredLock lock;
     private int lastEdit;
+    private String lastEditor = "";
+    /* The last edit of another client than the last editor. */
+    private int lastOtherEdit;
 
     /**
-     * @param lockedAt as it is stored
+     * @param lock as it is stored
      * @param loadedAt the last stored sequence number
      */
-    DocumentLock(int lockedAt, int loadedAt) {
-        this.lockedAt = lockedAt;
+    DocumentLock(StoredLock lock, int loadedAt) {
+        this.lock = lock;
         this.loadedAt = loadedAt;
     }
 
-    boolean isLocked() {
-        return lockedAt != StoredLock.NONE;
+    /** Returns the claims of a new connection under a lock. Called on any thread. */
+    static TokenClaims granted(StoredLock lock, Newcomer newcomer) {
+        TokenClaims claims = newcomer.claims();
+        return lock.locked() && !MigrationClients.ignoresLocks(newcomer.request().client(), claims.scopes())
+                ? WriteScopes.locked(claims, lock.except())
+                : claims;
+    }
+
+    /** Returns why a batch cannot be stored now, or null. Its scopes are checked later. */
+    @Nullable
+    String obstacle(Member author, int referenceSequenceNumber) {
+        Client client = author.client();
+        if (lock.locked() && !MigrationClients.ignoresLocks(client, client.scopes()) && exceedsLock(client.scopes())) {
+            return "The document is locked";
+        }
+        // A migration overwrites values that it has read.
+        return MigrationClients.isMigration(client)
+                && (author.clientId().equals(lastEditor) ? lastOtherEdit : lastEdit) > referenceSequenceNumber
+                        ? "The document was edited during its migration"
+                        : null;
+    }
+
+    /* A client that has connected before the lock still has its former scopes. */
+    private boolean exceedsLock(List<String> scopes) {
+        return lock.except().isEmpty() || scopes.stream()
+                .anyMatch(scope -> scope.equals(Scopes.WRITE) || scope.startsWith(WriteScopes.PART)
+                        && !lock.except().contains(scope.substring(WriteScopes.PART.length())));
     }
 
     /** Records that an edit has been sequenced. */
-    void edited(int sequenceNumber) {
+    void edited(String clientId, int sequenceNumber) {
+        if (!clientId.equals(lastEditor)) {
+            lastEditor = clientId;
+            lastOtherEdit = lastEdit;
+        }
         lastEdit = sequenceNumber;
     }
 
     /** Applies or refuses a request, after the message with a sequence number. */
     Result request(LockRequest request, Newcomer caller, int sequenceNumber) {
-        boolean before = isLocked();
+        StoredLock before = lock;
         ConnectError response = apply(request, sequenceNumber);
-        return new Result(caller, response, isLocked(), isLocked() != before);
+        return new Result(caller, response, lock, !lock.equals(before));
     }
 
     private ConnectError apply(LockRequest request, int sequenceNumber) {
@@ -67,14 +106,15 @@ final class DocumentLock {
         if (loadedAt > request.checked()) {
             return new ConnectError(LockRequest.UNCHECKED, "");
         }
-        if (request.lock() != isLocked()) {
-            lockedAt = request.lock() ? sequenceNumber : StoredLock.NONE;
+        StoredLock wanted = request.lock() ? new StoredLock(sequenceNumber, request.except()) : StoredLock.NONE;
+        if (wanted.locked() != lock.locked() || !wanted.except().equals(lock.except())) {
+            lock = wanted;
         }
-        return new ConnectError(LockRequest.DONE, String.valueOf(isLocked() ? lockedAt : sequenceNumber));
+        return new ConnectError(LockRequest.DONE, String.valueOf(lock.locked() ? lock.at() : sequenceNumber));
     }
 
     /** Returns the checkpoint of a sequencer with this lock. */
     String checkpoint(Sequencer sequencer) {
-        return StoredLock.checkpoint(sequencer.checkpoint().toJson(), lockedAt);
+        return lock.addTo(sequencer.checkpoint().toJson()).toJson();
     }
 }

@@ -52,7 +52,7 @@ final class DocumentSession implements Ordering.Results {
     /* Requests to lock or unlock that wait for their round. */
     private final List<Newcomer> locking = new ArrayList<>();
     /* As it is stored. */
-    private boolean locked;
+    private StoredLock lock;
     private @Nullable String lastMessage;
     private @Nullable Subscription noopTimer;
     private @Nullable Subscription evictionTimer;
@@ -69,7 +69,7 @@ final class DocumentSession implements Ordering.Results {
         this.key = key;
         this.loop = new GuardedLoop(loop, this::crashed);
         this.ordering = new Ordering(context, key, this.loop, document, this);
-        this.locked = document.lockedAt() != StoredLock.NONE;
+        this.lock = document.lock();
         this.lastMessage = document.lastMessage();
         this.gone = gone;
         proposals = new ProposedSummaries(context, key, this.loop, ordering, this::isThalweg);
@@ -119,7 +119,7 @@ final class DocumentSession implements Ordering.Results {
             refuse(newcomer, error);
             return;
         }
-        TokenClaims claims = locked ? WriteScopes.locked(newcomer.claims()) : newcomer.claims();
+        TokenClaims claims = DocumentLock.granted(lock, newcomer);
         Client client = Grants.client(newcomer.request(), claims);
         Member member = new Member(newcomer.newClientId(), client, peer);
         Frame success = success(newcomer, claims, member);
@@ -278,12 +278,12 @@ final class DocumentSession implements Ordering.Results {
     }
 
     private void confirm(DocumentLock.Result result) {
-        locked = result.locked();
+        lock = result.lock();
         if (result.changed()) {
             // Clients learn their rights when they connect.
             List<Member> all = List.copyOf(members.values());
             all.forEach(this::leave);
-            closeAll(all, locked ? "The document has been locked" : "The document has been unlocked");
+            closeAll(all, lock.locked() ? "The document has been locked" : "The document has been unlocked");
         }
         locking.remove(result.caller());
         refuse(result.caller(), result.response());

@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param sequencer continues after the last persisted message, even if the checkpoint is older
  * @param lastMessage the text of that message, or null when there is none
  * @param unanswered summarize messages that were neither accepted nor rejected
- * @param lockedAt the sequence number of its lock, or {@link StoredLock#NONE}
  */
 record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, List<SequencedMessage> unanswered,
-        int lockedAt) {
+        StoredLock lock) {
     private static final int PAGE = 2000;
 
     /** Loads a document, or returns null when it does not exist. Blocks. */

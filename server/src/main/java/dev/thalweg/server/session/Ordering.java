@@ -174,7 +174,7 @@ final class Ordering {
         this.key = key;
         this.loop = loop;
         sequencer = document.sequencer();
-        lock = new DocumentLock(document.lockedAt(), sequencer.sequenceNumber());
+        lock = new DocumentLock(document.lock(), sequencer.sequenceNumber());
         this.results = results;
         replica = new DocumentReplica(context, key);
         admission = new Admission(context, key, replica);
@@ -450,7 +450,8 @@ final class Ordering {
         if (messages.size() > 1 || !messages.isEmpty() && messages.getFirst().type() != MessageType.NOOP) {
             int number = messages.getLast().clientSequenceNumber();
             undecided = new Undecided(round, sender, number, undo);
-            Decision decision = lock.isLocked() ? new Decision.Defer("The document is locked", 1)
+            String obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
+            Decision decision = obstacle != null ? new Decision.Defer(obstacle, 1)
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
             if (!(decision instanceof Decision.Accept)) {
                 undo.run();
@@ -460,7 +461,7 @@ final class Ordering {
         }
         for (SequencedMessage message : messages) {
             if (message.type() == MessageType.OP) {
-                lock.edited(message.sequenceNumber());
+                lock.edited(clientId, message.sequenceNumber());
                 round.batch.editedBy(Credential.user(sender.member.client().user()), message.sequenceNumber(),
                         received);
             }

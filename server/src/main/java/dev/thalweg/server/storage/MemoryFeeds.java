@@ -88,7 +88,7 @@ final class MemoryFeeds implements Feeds {
 
     private static List<Entry> due(Feed feed, Poll poll) {
         return feed.pending.tailMap(poll.after(), false).entrySet().stream()
-                .filter(each -> each.getValue().mark() <= poll.now() - poll.pauseMillis()
+                .filter(each -> each.getValue().mark() <= poll.dueMark()
                         || each.getValue().since() <= poll.now() - MAX_WAIT_MILLIS)
                 .limit(PAGE).map(each -> {
                     Entry last = feed.handled.getOrDefault(each.getKey(), new Entry("", 0, 0, 0));

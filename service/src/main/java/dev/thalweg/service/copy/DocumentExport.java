@@ -1,5 +1,6 @@
 package dev.thalweg.service.copy;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
@@ -71,10 +72,9 @@ public final class DocumentExport {
     public static void write(DocumentStore store, DocumentKey document, int sequenceNumber, Writer output)
             throws StoreException, ProtocolException, IOException {
         Position position = position(store, document, sequenceNumber);
-        int lockedAt = StoredLock.of(store.header(document));
+        StoredLock lock = StoredLock.of(store.header(document));
         // An earlier state was not locked.
-        new DocumentExport(store, document, output).write(position,
-                lockedAt <= position.last() ? lockedAt : StoredLock.NONE);
+        new DocumentExport(store, document, output).write(position, lock.at() <= position.last() ? lock : StoredLock.NONE);
     }
 
     /**
@@ -127,17 +127,18 @@ public final class DocumentExport {
         return earliest;
     }
 
-    private void write(Position position, int lockedAt) throws StoreException, ProtocolException, IOException {
+    private void write(Position position, StoredLock lock) throws StoreException, ProtocolException, IOException {
         int deleted = position.deleted();
         int last = position.last();
         String summary = position.summary();
         String named = namedVersions(last);
+        String members = lock.addTo(JsonObject.EMPTY).toJson();
         output.write("{\"format\":\"" + FORMAT + "\",\"version\":"
                 + (named != null ? VERSION : deleted > 0 ? 2 : 1) + (deleted == 0 ? "" : ",\"after\":" + deleted)
                 + (named == null ? "" : ",\"namedVersions\":\"" + named + "\"") + ",\"tenant\":"
                 + JsonValue.of(document.tenantId()).toJson() + ",\"id\":" + JsonValue.of(document.documentId()).toJson()
                 + ",\"created\":" + JsonValue.of(position.created()).toJson() + ",\"sequenceNumber\":" + last
-                + (lockedAt == StoredLock.NONE ? "" : ",\"lockedAt\":" + lockedAt) + ",\"summary\":\""
+                + (lock.locked() ? "," + members.substring(1, members.length() - 1) : "") + ",\"summary\":\""
                 + summary + "\",\"messages\":[\n");
         Deque<String> ids = new ArrayDeque<>(List.of(summary));
         if (named != null) {

@@ -123,7 +123,7 @@ public final class DocumentImport {
                 store.write(
                         List.of(new StoreWrite.SetRef(Objects.requireNonNull(created), NamedVersions.REF, versions)));
             }
-            lock(store, header().optionalInteger("lockedAt", 0, head, StoredLock.NONE));
+            lock(store, StoredLock.read(header(), head));
         } catch (ProtocolException | IOException e) {
             failure = e;
             throw new StoreException("cannot import", e);
@@ -131,10 +131,10 @@ public final class DocumentImport {
     }
 
     /* A lock needs a checkpoint. With that of a new document, the service still reads the log from its start. */
-    private void lock(ManagedStore store, int lockedAt) throws StoreException {
-        if (lockedAt != StoredLock.NONE) {
+    private void lock(ManagedStore store, StoredLock lock) throws StoreException {
+        if (lock.locked()) {
             store.write(List.of(new StoreWrite.Append(Objects.requireNonNull(created), List.of(),
-                    StoredLock.checkpoint(new SequencerCheckpoint(0, 0, 0, List.of()).toJson(), lockedAt), null)));
+                    lock.addTo(new SequencerCheckpoint(0, 0, 0, List.of()).toJson()).toJson(), null)));
         }
     }
 
@@ -262,7 +262,7 @@ public final class DocumentImport {
             String message = "There is a document " + document + " already";
             boolean same = existing.created() == header.number("created")
                     && existing.headSequenceNumber() == header.integer("sequenceNumber", 0, Integer.MAX_VALUE)
-                    && (existing.checkpoint() == null || StoredLock.of(existing) != StoredLock.NONE)
+                    && (existing.checkpoint() == null || StoredLock.of(existing).locked())
                     && header.string("summary").equals(store.ref(document, document.documentId()))
                     && Objects.equals(header.optionalString("namedVersions"), store.ref(document, NamedVersions.REF))
                     && store.messages(document, first - 1, head + 1, Math.max(1, messages.size())).equals(messages);

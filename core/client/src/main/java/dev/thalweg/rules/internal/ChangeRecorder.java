@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * which. After that, the cost follows the batch.
  */
 public final class ChangeRecorder implements Replica.Observer {
-    private static final String PART_ALIAS = "part:";
+    static final String PART_ALIAS = "part:";
     private static final String PART_LABEL = "part:";
     /* Clients look up the parts in this channel when they load a document. */
     private static final Handle ROOT_DIRECTORY = new Handle("/rootDOId/root");
@@ -184,7 +184,7 @@ public final class ChangeRecorder implements Replica.Observer {
         grown |= alias != null;
     }
 
-    private static @Nullable String alias(Replica.Operation operation) {
+    static @Nullable String alias(Replica.Operation operation) {
         return operation.type().equals("alias") && operation.envelope().get("contents") instanceof JsonObject contents
                 && contents.get("alias") instanceof JsonString alias ? alias.value() : null;
     }

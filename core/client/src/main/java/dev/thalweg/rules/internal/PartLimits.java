@@ -39,7 +39,7 @@ public final class PartLimits {
             return Objects.requireNonNull(unreadable);
         }
         for (Replica.Operation operation : edit.operations()) {
-            if (!OPERATIONS.contains(operation.type())) {
+            if (!OPERATIONS.contains(operation.type()) && !addsPermittedPart(operation, scopes)) {
                 return needsAll(operation.type().equals("alias") ? "add parts" : "change the whole document");
             }
         }
@@ -52,7 +52,14 @@ public final class PartLimits {
             return Decision.ACCEPT;
         }
         return part.isEmpty() ? needsAll("edit a data structure that belongs to no known part")
-                : new Decision.Reject("You may not edit the part '" + part + "'");
+                : new Decision.Reject(Scopes.contain(scopes, WriteScopes.LOCKED) ? "The part '" + part + "' is locked"
+                        : "You may not edit the part '" + part + "'");
+    }
+
+    private static boolean addsPermittedPart(Replica.Operation operation, List<String> scopes) {
+        String alias = ChangeRecorder.alias(operation);
+        return alias != null && alias.startsWith(ChangeRecorder.PART_ALIAS)
+                && WriteScopes.allowAdding(scopes, alias.substring(ChangeRecorder.PART_ALIAS.length()));
     }
 
     private static Decision needsAll(String action) {

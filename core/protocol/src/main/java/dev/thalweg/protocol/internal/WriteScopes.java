@@ -9,6 +9,8 @@ import java.util.List;
 public final class WriteScopes {
     /** The prefix of a scope that allows editing one part of a document. The name of the part follows unchanged. */
     public static final String PART = "part:write:";
+    /** Allows adding the parts that a client may edit. In a locked document, it stands for {@code doc:write}. */
+    public static final String ADD = "part:add";
     /** In the claims that the service sends to a client: the document is locked. It has no meaning in a token. */
     public static final String LOCKED = "doc:locked";
 
@@ -29,10 +31,27 @@ public final class WriteScopes {
         return Scopes.contain(scopes, Scopes.WRITE) || Scopes.contain(scopes, PART + part);
     }
 
-    /** Returns the claims that a client of a locked document receives, together with the mode {@code read}. */
-    public static TokenClaims locked(TokenClaims claims) {
+    /** Returns whether scopes allow adding a part. */
+    public static boolean allowAdding(List<String> scopes, String part) {
+        return Scopes.contain(scopes, Scopes.WRITE) || Scopes.contain(scopes, ADD) && allow(scopes, part);
+    }
+
+    /**
+     * Returns the claims that a client of a locked document receives.
+     *
+     * @param except the parts that the lock exempts
+     */
+    public static TokenClaims locked(TokenClaims claims, List<String> except) {
         List<String> scopes = new ArrayList<>(claims.scopes());
         scopes.removeIf(scope -> scope.equals(Scopes.SUMMARY_WRITE) || allowAny(List.of(scope)));
+        for (String part : except) {
+            if (allow(claims.scopes(), part)) {
+                scopes.add(PART + part);
+            }
+        }
+        if (!except.isEmpty() && claims.allows(Scopes.WRITE)) {
+            scopes.add(ADD);
+        }
         scopes.add(LOCKED);
         return new TokenClaims(claims.documentId(), claims.tenantId(), scopes, claims.user(), claims.issuedAt(),
                 claims.expires());

@@ -36,7 +36,7 @@ public final class CollectionControl {
 
     /** Returns whether anything is removed from a document. One that is locked stays as it is. Blocks. */
     public boolean appliesTo(DocumentKey document) throws StoreException, ProtocolException {
-        return afterMillis > 0 && StoredLock.of(store.header(document)) == StoredLock.NONE;
+        return afterMillis > 0 && !StoredLock.of(store.header(document)).locked();
     }
 
     /**

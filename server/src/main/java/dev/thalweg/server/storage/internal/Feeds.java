@@ -48,7 +48,12 @@ public interface Feeds {
      * @param now milliseconds since 1970
      */
     record Poll(String tenant, String name, String consumer, List<Entry> handled, String after, int pauseMillis,
-            boolean release, long now) {}
+            boolean release, long now) {
+        /** Returns the highest mark that is due. A mark can be ahead of the clock, which matters without a pause. */
+        public long dueMark() {
+            return pauseMillis == 0 ? Long.MAX_VALUE : now - pauseMillis;
+        }
+    }
 
     /**
      * The response to a consumer.

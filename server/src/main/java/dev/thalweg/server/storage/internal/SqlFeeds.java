@@ -130,7 +130,7 @@ public abstract class SqlFeeds implements Feeds {
         return list(connection, row -> new Entry(row.getString(1), row.getLong(2), row.getDouble(3), row.getInt(4)),
                 "SELECT id, mark, created, position FROM feed_entry WHERE feed = ? AND mark <> handled AND id > ?"
                         + " AND (mark <= ? OR since <= ?) ORDER BY id LIMIT " + PAGE,
-                feed.key(), poll.after(), poll.now() - poll.pauseMillis(), poll.now() - MAX_WAIT_MILLIS);
+                feed.key(), poll.after(), poll.dueMark(), poll.now() - MAX_WAIT_MILLIS);
     }
 
     @Override

@@ -57,9 +57,11 @@ final class StorageBodies {
                     required("existing", BOOLEAN, ""),
                     required("sequenceNumber", INTEGER, "That of the last message."))),
             new Definition("LockCondition", "When a document is locked.", object(optional("sequenceNumber", INTEGER,
-                    "If there are edits after it, the status is 409."))),
+                    "If there are edits after it, the status is 409."),
+                    optional("except", new JsonType.Items(TEXT), "At most 100 parts that can still be edited."))),
             new Definition("LockPosition", "Where a lock begins or ends.",
-                    object(required("sequenceNumber", INTEGER, "That of the last message before."))),
+                    object(required("sequenceNumber", INTEGER, "That of the last message before."),
+                            optional("except", new JsonType.Items(TEXT), "The parts that the lock exempts, if any."))),
             new Definition("FeedEntry", "A document in a feed, and how far it has been handled.", object(
                     required("id", TEXT, ""), required("mark", NUMBER, "Identifies its last change."),
                     required("created", NUMBER, "When the handled document was created; 0 or less if there is none."),

@@ -214,18 +214,23 @@ public final class DocumentStorage {
      */
     public String upload(DocumentKey key, SummaryNode.Tree tree, @Nullable String parent)
             throws Refusal, ProtocolException, StoreException {
-        requireWritable(key);
+        requireWritable(key, false);
         StagedObjects staged = new StagedObjects(store, key);
         String id = new SummaryStore(staged).write(tree, parent);
         writes.make(new StoreWrite.Put(key, staged.objects()));
         return id;
     }
 
-    /** Throws if a document is missing or locked, or if its tenant has no space. */
-    void requireWritable(DocumentKey key) throws Refusal, StoreException {
+    /**
+     * Throws if a document is missing or locked, or if its tenant has no space.
+     *
+     * @param attachment whether the write is one, which the parts that a lock exempts may need
+     */
+    void requireWritable(DocumentKey key, boolean attachment) throws Refusal, StoreException {
         DocumentStore.Header header = existing(key);
         try {
-            if (StoredLock.of(header) != StoredLock.NONE) {
+            StoredLock lock = StoredLock.of(header);
+            if (lock.locked() && (!attachment || lock.except().isEmpty())) {
                 throw new Refusal(403, "The document is locked");
             }
         } catch (ProtocolException e) {
@@ -250,7 +255,7 @@ public final class DocumentStorage {
 
     /** Stores an attachment and returns its id. */
     public String attach(DocumentKey key, byte[] bytes) throws Refusal, StoreException {
-        requireWritable(key);
+        requireWritable(key, true);
         GitBlob blob = new GitBlob(bytes);
         writes.make(new StoreWrite.Put(key, List.of(blob)));
         return blob.id();

@@ -142,7 +142,7 @@ final class GitRoutes {
         }
         documents.requireExisting(key);
         if (writes) {
-            documents.requireWritable(key);
+            documents.requireWritable(key, call.match().permission() == BLOB_WRITER);
         }
         return key;
     }

@@ -35,7 +35,7 @@ record LockCall(TokenClaims claims, Loop loop, CompletableFuture<ConnectError> r
     @Override
     public void connected(DocumentConnection connection) {
         connection.leave();
-        response.complete(new ConnectError(503, "The document is on a server of an earlier release, which has no locks;"
+        response.complete(new ConnectError(503, "The document is on a server of an earlier release, which lacks this lock;"
                 + " try again when all servers are upgraded", 10));
     }
 

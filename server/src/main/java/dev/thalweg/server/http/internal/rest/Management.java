@@ -63,9 +63,8 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
                 request == ManagementRequest.LIST ? "" : checked("the id or name", target));
         try {
             return switch (request) {
-                case LOCK -> lock(key, arguments.optionalInteger("sequenceNumber", 0, LockRequest.ANY - 1,
-                        LockRequest.ANY));
-                case UNLOCK -> done(ask(key, false, LockRequest.ANY));
+                case LOCK -> lock(key, LockArguments.read(arguments));
+                case UNLOCK -> done(ask(key, false, LockRequest.ANY, List.of()));
                 case DELETE -> delete(key);
                 case LIST -> list(tenant, after(arguments),
                         arguments.optionalInteger("limit", 1, MAX_LIMIT, DEFAULT_LIMIT));
@@ -100,8 +99,9 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     }
 
     /* The log is checked here, where reading may block. The owner checks what has been sequenced since. */
-    private JsonObject lock(DocumentKey key, int expected)
+    private JsonObject lock(DocumentKey key, LockArguments arguments)
             throws Refusal, ProtocolException, StoreException, InterruptedException {
+        int expected = arguments.sequenceNumber();
         int checked = expected;
         for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
             DocumentStore.Header header = store().header(key);
@@ -123,12 +123,13 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
                 }
                 checked = head;
             }
-            ConnectError response = ask(key, true, checked);
+            ConnectError response = ask(key, true, checked, arguments.except());
             if (response.code() == LockRequest.EDITED) {
                 throw edited(response.message(), expected);
             }
             if (response.code() != LockRequest.UNCHECKED) {
-                return done(response);
+                return arguments.except().isEmpty() ? done(response)
+                        : done(response).with("except", JsonArray.ofStrings(arguments.except()));
             }
         }
         throw new Refusal(503, "The document is moving between servers", 1);
@@ -142,8 +143,9 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         return new Refusal(404, "No such document: " + key.documentId());
     }
 
-    private ConnectError ask(DocumentKey key, boolean lock, int checked) throws Refusal, InterruptedException {
-        LockCall call = new LockCall(new LockRequest(UUID.randomUUID().toString(), lock, checked).claims(key),
+    private ConnectError ask(DocumentKey key, boolean lock, int checked, List<String> except)
+            throws Refusal, InterruptedException {
+        LockCall call = new LockCall(new LockRequest(UUID.randomUUID().toString(), lock, checked, except).claims(key),
                 loops.get(), new CompletableFuture<>());
         host.connect(key, call);
         return await(call.response());

@@ -28,6 +28,9 @@ final class ManagementRoutes {
     static RestResponse answer(Management management, RestRequest request, Match<ManagementRequest> match)
             throws Refusal, ProtocolException, StoreException {
         String target = match.parameters().getOrDefault("document", match.parameters().getOrDefault("name", ""));
+        if (match.handler() == ManagementRequest.LOCK) {
+            LockArguments.requireNoneIn(request.query().keySet());
+        }
         JsonObject arguments = request.method().equals("GET") ? query(request)
                 : request.body().isBlank() ? JsonObject.EMPTY : request.json();
         return RestResponse.ok(management.answer(match.handler(), match.parameter("tenant"), target, arguments));
