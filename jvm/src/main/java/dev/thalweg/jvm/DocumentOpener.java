@@ -13,6 +13,7 @@ import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DocumentType;
@@ -172,6 +173,16 @@ final class DocumentOpener {
         // Not located: an id from the service is never a URL.
         DocumentVersions versions = new DocumentVersions(services(settings.endpoint()), id);
         return ask(outcome -> versions.openLatest(type.schema(),
+                Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
+    }
+
+    /** Opens a document that exists as a client of a type, which joins at once and writes no summaries. */
+    <T> CompletableFuture<SharedDocument<T>> openAs(String id, DocumentType<T> type, String clientType) {
+        Client own = settings.client();
+        ContainerServices usual = services(settings.endpoint());
+        ContainerServices services = new ContainerServices(usual.service(), usual.timers(), usual.ids(), usual.types(),
+                usual.options(), new Client(own.mode(), false, clientType, own.environment(), own.user(), own.scopes()));
+        return ask(outcome -> Container.load(services, id, type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
     }
 

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the data types in its documents
  */
 public final class Projection<T> {
-    private static final int MAX_NAME = 100;
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     private final String name;
@@ -112,12 +111,7 @@ public final class Projection<T> {
      */
     public static <T> Projection<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             Handler<T> handler) {
-        if (name.length() > MAX_NAME || !name.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-            throw new IllegalArgumentException(
-                    "the name of a projection must have 1 to " + MAX_NAME + " letters, digits,"
-                            + " dots, hyphens and underscores, beginning with a letter or digit, was '" + name + "'");
-        }
-        return new Projection<>(name, type, documents, handler, Duration.ofSeconds(1));
+        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, Duration.ofSeconds(1));
     }
 
     /**

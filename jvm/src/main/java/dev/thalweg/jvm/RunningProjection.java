@@ -1,19 +1,15 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.Feed.Entry;
+import dev.thalweg.jvm.Feed.Page;
 import dev.thalweg.jvm.internal.ManagementRequest;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** A {@link Projection} that has been started. It has threads of its own, until it or its client is closed. Thread-safe. */
 /*
@@ -47,35 +42,13 @@ public final class RunningProjection implements AutoCloseable {
     private static final long LAST_RETRY_MILLIS = 300_000;
     private static final long CLOSE_SECONDS = 10;
 
-    /** A document in the feed, and how far it has been projected. */
-    private record Entry(String id, double mark, double created, int sequenceNumber) {
-        JsonValue toJson() {
-            return JsonObject.builder().put("id", id).put("mark", mark).put("created", created)
-                    .put("sequenceNumber", sequenceNumber).build();
-        }
-    }
-
-    /** @param backlog negative if the service has not counted it */
-    private record Page(boolean active, List<Entry> entries, @Nullable String next, long backlog) {
-        static Page read(JsonObject json) throws ProtocolException {
-            List<Entry> entries = new ArrayList<>();
-            for (JsonValue value : json.array("documents").values()) {
-                JsonObject entry = JsonCasts.object(value, "document");
-                entries.add(new Entry(entry.string("id"), entry.number("mark"), entry.number("created"),
-                        entry.integer("sequenceNumber", 0, Integer.MAX_VALUE)));
-            }
-            return new Page(json.optionalBool("active", false), entries, json.optionalString("next"),
-                    json.has("backlog") ? (long) json.number("backlog") : -1);
-        }
-    }
-
     /** @param due a value of {@link System#nanoTime} */
     private record Retry(double mark, long delayMillis, long due) {}
 
     private final Projection<?> projection;
     private final DocumentManager manager;
     private final DocumentOpener documents;
-    private final String consumer = UUID.randomUUID().toString();
+    private final Feed feed;
     private final Thread poller;
     private final ExecutorService workers;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -94,6 +67,7 @@ public final class RunningProjection implements AutoCloseable {
         this.projection = projection;
         this.manager = manager;
         this.documents = documents;
+        feed = new Feed(manager, projection.name(), projection.pause().toMillis());
         String name = "thalweg-projection-" + projection.name();
         workers = Executors.newFixedThreadPool(THREADS, task -> thread(name, task));
         poller = thread(name + "-feed", () -> {
@@ -173,18 +147,13 @@ public final class RunningProjection implements AutoCloseable {
     /* What was handled is forgotten only when the service has stored it. */
     private CompletableFuture<Page> poll(String after, boolean release) {
         List<Entry> reported = List.copyOf(handled);
-        JsonObject body = JsonObject.builder().put("consumer", consumer).put("after", after)
-                .put("pause", projection.pause().toMillis()).put("release", release)
-                .put("handled", new JsonArray(reported.stream().map(Entry::toJson).toList())).build();
-        return manager.ofTenant(ManagementRequest.POLL_FEED, name(), body, json -> {
-            Page page = Page.read(json);
+        return feed.poll(reported, after, release, page -> {
             for (Entry entry : reported) {
                 if (handled.remove(entry)) {
                     busy.remove(entry.id());
                 }
             }
             backlog = page.backlog() >= 0 ? page.backlog() : Math.max(0, backlog - reported.size());
-            return page;
         });
     }
 

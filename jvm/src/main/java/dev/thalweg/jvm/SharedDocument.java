@@ -95,8 +95,9 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     /**
-     * Returns whether the document is {@linkplain #isReadOnly read-only} because it was locked. If it is also
-     * {@linkplain #isDirty dirty}, its value differs from the locked one by edits that are sent after it is unlocked.
+     * Returns whether the document is locked. Unless the lock exempts a part that the user {@linkplain #canEdit may edit},
+     * it is {@linkplain #isReadOnly read-only}. If it is then also {@linkplain #isDirty dirty},
+     * its value differs from the locked one by edits that are sent after it is unlocked.
      */
     public final boolean isLocked() {
         return inspect(this::locked);

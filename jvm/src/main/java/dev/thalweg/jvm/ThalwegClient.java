@@ -14,6 +14,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Platform;
@@ -287,15 +288,38 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @return fails with a {@link ServiceException} with the code 409 if there are later edits
      */
     public CompletableFuture<Integer> lock(String id, int sequenceNumber) {
+        return lockExcept(id, sequenceNumber, List.of());
+    }
+
+    /**
+     * Like {@link #lock(String)}, but some parts can still be edited by those who may edit them. The service rejects
+     * edits of the others, also pending ones. This replaces an earlier lock.
+     *
+     * @param parts at most 100 keys of parts. The document need not have them yet
+     */
+    public CompletableFuture<Integer> lockExcept(String id, List<String> parts) {
+        return lock(id, except(parts));
+    }
+
+    /** Like {@link #lockExcept(String, List)}, with the condition of {@link #lock(String, int)}. */
+    public CompletableFuture<Integer> lockExcept(String id, int sequenceNumber, List<String> parts) {
         if (sequenceNumber < 0) {
             throw new IllegalArgumentException("sequenceNumber must not be negative, was " + sequenceNumber);
         }
-        return lock(id, JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber)));
+        return lock(id, except(parts).with("sequenceNumber", JsonValue.of(sequenceNumber)));
     }
 
-    private CompletableFuture<Integer> lock(String id, JsonObject condition) {
-        return manager.ofDocument(ManagementRequest.LOCK, id, condition,
-                result -> result.integer("sequenceNumber", 0, Integer.MAX_VALUE));
+    private static JsonObject except(List<String> parts) {
+        return parts.isEmpty() ? JsonObject.EMPTY : JsonObject.of("except", JsonArray.ofStrings(parts));
+    }
+
+    private CompletableFuture<Integer> lock(String id, JsonObject arguments) {
+        return manager.ofDocument(ManagementRequest.LOCK, id, arguments, result -> {
+            if (arguments.has("except") && !result.has("except")) {
+                throw new ProtocolException("the service is of an earlier release, and has locked all parts");
+            }
+            return result.integer("sequenceNumber", 0, Integer.MAX_VALUE);
+        });
     }
 
     /**
@@ -333,6 +357,28 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
         }
         running.start();
         return running;
+    }
+
+    /**
+     * Applies a migration to the documents that it has not handled yet, or that were edited since. So another call
+     * continues after a crash, and migrates what pages of earlier releases have written meanwhile. It waits while another
+     * process runs the same migration. This needs the scope {@code doc:manage}, in a token for no document.
+     *
+     * @return completes when each of these documents was migrated or {@linkplain MigrationProgress#failed has failed};
+     *         fails with a {@link ServiceException} if the documents cannot be listed. Cancel it to stop
+     */
+    public CompletableFuture<MigrationProgress> migrate(Migration<?> migration) {
+        machine.requireOpen();
+        return new MigrationRun(migration, manager, documents, machine.future()).start();
+    }
+
+    /**
+     * Deletes the progress of a migration. If it is run again, it begins with all documents.
+     *
+     * @return whether the service had it
+     */
+    public CompletableFuture<Boolean> deleteMigration(String name) {
+        return deleteProjection(Feed.ofMigration(name));
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.DocumentPage;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
@@ -24,8 +25,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +101,77 @@ class ManagementTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aLockCanExemptParts(Setting setting) throws Exception {
+        var builders = setting.builders(folder);
+        try (EmbeddedService service = builders.get().start();
+                ThalwegClient backend = setting.backend(service);
+                ThalwegClient ada = remote(service.address(), "ada", Scopes.ALL);
+                ThalwegClient bob = remote(service.address(), "bob", List.of(Scopes.READ, "part:write:notes"));
+                ThalwegClient cy = remote(service.address(), "cy", List.of(Scopes.READ, "part:write:root"))) {
+            SharedDocument<SharedMap> plan = get(ada.open("plan"));
+            List<String> reasons = new CopyOnWriteArrayList<>();
+            plan.onRejectedEdit(rejected -> reasons.add(rejected.reason()));
+            set(plan, "first");
+            int seen = plan.sequenceNumber();
+            plan.disconnect();
+            plan.edit(map -> map.set("offline", JsonValue.of(true)));
+            int at = get(backend.lockExcept("plan", seen, List.of("notes", "votes")));
+            assertThat(get(backend.lockExcept("plan", List.of("votes", "notes")))).isEqualTo(at);
+            plan.connect();
+            until(() -> !reasons.isEmpty());
+            assertThat(reasons).containsExactly("The part 'root' is locked");
+            assertThat(List.of(plan.isLocked(), plan.isReadOnly(), plan.canEdit("root")))
+                    .containsExactly(true, false, false);
+            SharedDocument<SharedMap> limited = get(cy.open("plan"));
+            until(limited::isReadOnly);
+
+            // Only a user who may write can add the exempt part, and nobody another one.
+            SharedDocument<SharedMap> his = get(bob.openExisting("plan", part("notes")));
+            assertThat(his.canEdit("notes")).isFalse();
+            assertThat(get(ada.openExisting("plan", part("other"))).canEdit("other")).isFalse();
+            SharedDocument<SharedMap> hers = get(ada.openExisting("plan", part("notes")));
+            set(hers, "hers");
+            until(() -> his.canEdit("notes"));
+            set(his, "his");
+            get(his.uploadBlob(new byte[] {1, 2}));
+            assertThat(get(backend.<SharedMap, Integer>read("plan", part("notes"), SharedMap::size))).isEqualTo(2);
+            assertThat(get(backend.<Integer>read("plan", SharedMap::size))).isOne();
+            if (setting == Setting.MEMORY_EMBEDDED) {
+                assertThat(get(backend.lock("plan"))).isGreaterThan(at);
+                until(his::isReadOnly);
+                return;
+            }
+        }
+        try (EmbeddedService service = builders.get().start(); ThalwegClient backend = setting.backend(service)) {
+            SharedDocument<SharedMap> notes = get(backend.openExisting("plan", part("notes")));
+            until(notes::isLocked);
+            set(notes, "after a restart");
+            assertThat(notes.canEdit("root")).isFalse();
+        }
+    }
+
+    private static DocumentType<SharedMap> part(String key) {
+        return DocumentType.of(parts -> parts.object(key, SharedMap.TYPE)).addMissing();
+    }
+
+    @Test
+    void aMistakenRequestLocksNothing() throws Exception {
+        try (EmbeddedService service = Setting.MEMORY_EMBEDDED.builders(folder).get().start()) {
+            ThalwegClient backend = service.client("backend");
+            get(backend.open("plan")).close();
+            String token = token("plan", Setting.MANAGER);
+            for (String body : List.of("{\"sequence_number\":0}", "{\"sequenceNumber\":null}", "{\"except\":\"notes\"}",
+                    "{\"except\":[1]}", "{\"except\":[\"\"]}", "{\"except\":[],\"parts\":[]}")) {
+                assertThat(send(service, "PUT", "documents/acme/plan/lock", token, body)).as(body).isEqualTo(400);
+            }
+            assertThat(send(service, "PUT", "documents/acme/plan/lock?sequenceNumber=0", token, "")).isEqualTo(400);
+            assertThat(code(backend.lockExcept("plan", Collections.nCopies(101, "notes")))).isEqualTo(400);
+            set(get(backend.open("plan")), "still editable");
+        }
+    }
+
     @Test
     void noEditIsStoredAfterTheSequenceNumberOfALock() throws Exception {
         try (EmbeddedService service = Setting.SQLITE_REMOTE.builders(folder).get().start();
@@ -136,14 +210,23 @@ class ManagementTest {
             ThalwegClient backend = service.client("backend");
             set(get(backend.open("plan")), "first");
             get(backend.lock("plan"));
+            set(get(backend.open("noted")), "first");
+            get(backend.lockExcept("noted", List.of("notes")));
         }
         Path restored = folder.resolve("restored");
         CommandResult.ends(0, "backup", data, folder.resolve("backup"));
         CommandResult.ends(0, "restore", folder.resolve("backup"), restored);
         CommandResult.ends(0, "export", data, "acme/plan", folder.resolve("plan.json"));
         CommandResult.ends(0, "import", restored, folder.resolve("plan.json"), "--as", "acme/copy");
+        CommandResult.ends(0, "export", data, "acme/noted", folder.resolve("noted.json"));
+        CommandResult.ends(0, "import", restored, folder.resolve("noted.json"), "--as", "acme/noted-copy");
         try (EmbeddedService service = Setting.SQLITE_REMOTE.builders(restored).get().start()) {
             ThalwegClient backend = service.client("backend");
+            for (String id : List.of("noted", "noted-copy")) {
+                SharedDocument<SharedMap> notes = get(backend.openExisting(id, part("notes")));
+                set(notes, "first");
+                assertThat(notes.canEdit("root")).isFalse();
+            }
             for (String id : List.of("plan", "copy")) {
                 SharedDocument<SharedMap> plan = get(backend.open(id));
                 until(plan::isReadOnly);

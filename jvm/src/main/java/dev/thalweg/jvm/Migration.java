@@ -1,0 +1,76 @@
+package dev.thalweg.jvm;
+
+import dev.thalweg.schema.DocumentType;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * A function that brings service documents into the form of a new release. Immutable. Run it with
+ * {@link ThalwegClient#migrate}.
+ *
+ * <pre>{@code
+ * Migration.of("caption", Poll.TYPE, id -> id.startsWith("poll-"), (id, poll) -> {
+ *     if (poll.settings().has("title")) {
+ *         poll.settings().set("caption", poll.settings().get("title"));
+ *         poll.settings().delete("title");
+ *     }
+ * });
+ * }</pre>
+ *
+ * <p>The edits of one call are one transaction, to which rules apply. The service stores it only if nobody else has edited
+ * the document meanwhile. Otherwise the function is called again with the new state.
+ *
+ * @param <T> the data types in its documents
+ */
+public final class Migration<T> {
+    private final String name;
+    final DocumentType<T> type;
+    final Predicate<String> documents;
+    final BiConsumer<String, ? super T> function;
+    final boolean includesLocked;
+    final Consumer<? super MigrationProgress> listener;
+
+    private Migration(String name, DocumentType<T> type, Predicate<String> documents,
+            BiConsumer<String, ? super T> function, boolean includesLocked,
+            Consumer<? super MigrationProgress> listener) {
+        this.name = name;
+        this.type = Objects.requireNonNull(type, "type");
+        this.documents = Objects.requireNonNull(documents, "documents");
+        this.function = Objects.requireNonNull(function, "function");
+        this.includesLocked = includesLocked;
+        this.listener = Objects.requireNonNull(listener, "listener");
+    }
+
+    /**
+     * Returns a migration that does not edit locked documents.
+     *
+     * @param name      under which the progress is stored, with the same form as that of a {@link Projection}
+     * @param type      with {@link DocumentType#addMissing}, the migration also adds the missing parts
+     * @param documents tells from its id whether a document is migrated
+     * @param function  gets the id and the document on the client's thread, so it must not block. It is called several
+     *                  times for a document, and must not change one that it has migrated. If it does, or if it throws,
+     *                  its edits are rolled back and the document counts as failed
+     * @throws IllegalArgumentException if the name is invalid
+     */
+    public static <T> Migration<T> of(String name, DocumentType<T> type, Predicate<String> documents,
+            BiConsumer<String, ? super T> function) {
+        return new Migration<>(Feed.checkedName("migration", name), type, documents, function, false, progress -> {});
+    }
+
+    /** Returns a migration that also edits locked documents. They stay locked for all other clients. */
+    public Migration<T> includingLocked() {
+        return new Migration<>(name, type, documents, function, true, listener);
+    }
+
+    /** Returns a migration that calls a listener about once a second while it works, on a thread that may block briefly. */
+    public Migration<T> withProgress(Consumer<? super MigrationProgress> other) {
+        return new Migration<>(name, type, documents, function, includesLocked, other);
+    }
+
+    /** Returns the name under which the progress is stored. */
+    public String name() {
+        return name;
+    }
+}
