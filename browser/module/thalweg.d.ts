@@ -168,6 +168,11 @@ export interface TypedStructure<T> {
 /** Declares the objects that a document is created with. Their keys are permanent. */
 export interface ContainerSchema {
     readonly initialObjects: { readonly [key: string]: Structure<unknown> | TypedStructure<unknown> };
+    /**
+     * The release of the application, by default 0. A service whose rules have a lower number defers the edits that they
+     * would reject, until it has been updated.
+     */
+    readonly release?: number;
 }
 
 /** The objects of a schema: data structures, or typed views of them. */
@@ -324,6 +329,12 @@ export interface StoredChange {
     readonly part: string;
     /** The keys and indexes below the part, also through handles. */
     readonly path: readonly string[];
+    /** The identifiers of the tree nodes on the path that have one, the outermost first. Missing if there are none. */
+    readonly identifiers?: readonly string[];
+    /** Where a moved node was: the path of its parent before the edit, and the nearest identifier on that path. */
+    readonly oldParent?: { readonly path: readonly string[]; readonly id?: string };
+    /** Where a moved node is after the edit. Both changes of a move have both parents. */
+    readonly newParent?: { readonly path: readonly string[]; readonly id?: string };
     /** The URL of the handle of the data structure, which stays the same when its path changes. */
     readonly structure?: string;
     /** True for the content of a data structure that the edit has given a new place. That content may be older. */
@@ -545,6 +556,10 @@ export type Resolved =
 export interface RejectedEdit {
     /** The text of the rule, for the author. */
     readonly reason: string;
+    /** The field that the rule has named. The check of the type names the part and path, like `header.amount`. */
+    readonly field?: string;
+    /** The code that the rule has named; `invalid-value` for a new value that the type cannot read, `unreadable-value` for an older one. */
+    readonly code?: string;
     /** The operations of the edit, followed by those of the later edits that needed it. */
     readonly edits: readonly UnsentEdit[];
 }

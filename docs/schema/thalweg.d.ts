@@ -1067,6 +1067,12 @@ export interface StoredChange {
   part: string;
   /** Keys and indexes below the part. */
   path: string[];
+  /** Those of the tree nodes on the path, the outermost first. */
+  identifiers?: string[];
+  /** Where a moved node was. */
+  oldParent?: MoveParent;
+  /** Where a moved node is now. */
+  newParent?: MoveParent;
   /** The URL of the handle of the data structure. */
   structure?: string;
   /** True for the content of a structure that has got a new place. */
@@ -1076,6 +1082,14 @@ export interface StoredChange {
   position?: number;
   before?: unknown;
   after?: unknown;
+}
+
+/** The node of a tree that a moved node has left or entered. */
+export interface MoveParent {
+  /** Keys and indexes below the part. */
+  path: string[];
+  /** The nearest identifier on the path. */
+  id?: string;
 }
 
 /** A point that is kept until it is deleted. */

@@ -75,7 +75,7 @@ public final class InMemoryService implements AutoCloseable {
             }
         });
         return run(() -> {
-            documents.rule(logged);
+            documents.rule(rule.acceptsUpgrades() ? logged.acceptUpgrades() : logged);
             return this;
         });
     }

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.rules.Change;
+import dev.thalweg.rules.Parent;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,16 @@ public record StoredEdit(int sequenceNumber, Instant time, Author user, List<Cha
         return new StoredChange(json.string("part"), HistoryJson.strings(json, "path"),
                 structure == null ? null : new Handle(structure), json.optionalBool("listsContent", false),
                 Replay.kind(json.string("kind")), json.optionalInteger("position", 0, Integer.MAX_VALUE, -1),
-                json.get("before"), json.get("after"));
+                json.get("before"), json.get("after"),
+                json.has("identifiers") ? HistoryJson.strings(json, "identifiers") : List.of(),
+                parent(json.optionalObject("oldParent")), parent(json.optionalObject("newParent")));
+    }
+
+    private static @Nullable Parent parent(@Nullable JsonObject json) throws ProtocolException {
+        return json == null ? null : new Parent(HistoryJson.strings(json, "path"), json.optionalString("id"));
     }
 
     private record StoredChange(String part, List<String> path, @Nullable Handle structure, boolean listsContent,
-            Kind kind, int position, @Nullable JsonValue before, @Nullable JsonValue after) implements Change {}
+            Kind kind, int position, @Nullable JsonValue before, @Nullable JsonValue after, List<String> identifiers,
+            @Nullable Parent oldParent, @Nullable Parent newParent) implements Change {}
 }

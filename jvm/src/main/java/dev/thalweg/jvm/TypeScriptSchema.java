@@ -29,9 +29,11 @@ public final class TypeScriptSchema {
             + "org.example.Board.TYPE page/schema.ts";
 
     private final List<Declarations.Part> parts;
+    private final int release;
     private final String module;
 
-    private TypeScriptSchema(List<Declarations.Part> parts, String module) {
+    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module) {
+        this.release = release;
         this.parts = parts;
         this.module = module;
     }
@@ -47,12 +49,12 @@ public final class TypeScriptSchema {
             throw new IllegalArgumentException("the type has only a ContainerSchema: declare its parts with "
                     + "DocumentType.of(parts -> ...)");
         }
-        return new TypeScriptSchema(parts, "thalweg/full");
+        return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full");
     }
 
     /** Returns a copy that imports another module. It must be that of the page's client, such as {@code thalweg}. */
     public TypeScriptSchema importing(String module) {
-        return new TypeScriptSchema(parts, module);
+        return new TypeScriptSchema(parts, release, module);
     }
 
     /**
@@ -76,7 +78,8 @@ public final class TypeScriptSchema {
                         + trees.root(part.root()) + " })");
             }
         }
-        source.declare("export const schema = { initialObjects: " + TypeScriptSource.block(objects) + " };");
+        source.declare("export const schema = { " + (release == 0 ? "" : "release: " + release + ", ")
+                + "initialObjects: " + TypeScriptSource.block(objects) + " };");
         if (!configurations.isEmpty()) {
             source.declare("export const configurations = " + TypeScriptSource.block(configurations) + ";");
         }

@@ -27,7 +27,8 @@ final class JsUnsentEdits {
     JSObject onRejected(JSObject function) {
         JSObject checked = Js.function(function, "listener");
         return JsListeners.unsubscribe(
-                rejections.add(edit -> tell(checked, edit.reason(), JsStore.edits(edit.edits()))));
+                rejections.add(edit -> tell(checked, edit.reason(), edit.field(), edit.code(),
+                        JsStore.edits(edit.edits()))));
     }
 
     void rejected(RejectedEdit edit) {
@@ -36,8 +37,13 @@ final class JsUnsentEdits {
         }
     }
 
-    @JSBody(params = {"listener", "reason", "edits"}, script = "listener({reason: reason, edits: edits});")
-    private static native void tell(JSObject listener, String reason, JSObject edits);
+    @JSBody(params = {"listener", "reason", "field", "code", "edits"}, script = """
+            var rejected = {reason: reason, edits: edits};
+            if (field !== null) rejected.field = field;
+            if (code !== null) rejected.code = code;
+            listener(rejected);""")
+    private static native void tell(JSObject listener, String reason, @Nullable String field, @Nullable String code,
+            JSObject edits);
 
     /** Adds the edits from an index on. */
     void add(List<UnsentEdit> edits, int from) {

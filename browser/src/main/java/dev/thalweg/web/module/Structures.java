@@ -127,7 +127,8 @@ final class Structures {
                 builder.object(key, find(Js.member(objects, key)));
             }
         }
-        return new Schema(builder.build(), typed);
+        JSObject release = Js.member(schema, "release");
+        return new Schema(builder.build().release(Js.missing(release) ? 0 : Js.integer(release, "release")), typed);
     }
 
     /** Creates the JavaScript object of a data structure. */

@@ -284,6 +284,11 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     }
 
     @Override
+    public @Nullable String documentId() {
+        return container.attachState() == AttachState.ATTACHED ? container.documentId() : null;
+    }
+
+    @Override
     public @Nullable String key() {
         for (Map.Entry<String, SharedObject<?, ?>> initial : container.initialObjects().entrySet()) {
             if (initial.getValue().equals(object)) {

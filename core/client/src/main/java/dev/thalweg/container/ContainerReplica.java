@@ -6,7 +6,9 @@ import dev.thalweg.container.internal.ReplicaParts;
 import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.container.internal.ReplicaSummaries;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
@@ -245,6 +247,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private @Nullable Problem problem;
         private @Nullable ProtocolException undecodable;
         private boolean applied;
+        /* Those of the first message that has any. */
+        private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
 
         Prepared(List<SequencedMessage> messages) {
             this.messages = messages;
@@ -291,6 +295,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }
+                first = first.metadata().size() == 0 ? marks : first;
                 open = marks.batch() == null ? open : marks.batch();
                 problem = worse(problem, checks.batchId(marks.batchId(), clientId));
             }
@@ -322,6 +327,19 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         @Override
         public long bytes() {
             return size;
+        }
+
+        @Override
+        public boolean concurrent() {
+            // A batch that is sent again has a later reference sequence number than the state in which it was made.
+            SequencedMessage message = messages.get(0);
+            return JsonValue.of(true).equals(first.metadata().get("overtaken")) || container.parts.recent.hasOtherAfter(
+                    message.referenceSequenceNumber(), String.valueOf(message.clientId()), first.batchId());
+        }
+
+        @Override
+        public int release() {
+            return first.metadata().get("release") instanceof JsonNumber release ? (int) release.value() : 0;
         }
 
         @Override

@@ -8,8 +8,10 @@ import java.util.Map;
 public final class ContainerSchema {
     private final Map<String, ChannelType<?>> objects;
     private final boolean addsMissing;
+    private final int release;
 
-    private ContainerSchema(Map<String, ChannelType<?>> objects, boolean addsMissing) {
+    private ContainerSchema(Map<String, ChannelType<?>> objects, boolean addsMissing, int release) {
+        this.release = release;
         this.objects = objects;
         this.addsMissing = addsMissing;
     }
@@ -28,7 +30,26 @@ public final class ContainerSchema {
      * has added it. {@link ContainerEvent.ChannelAttached} announces that.
      */
     public ContainerSchema addMissing() {
-        return new ContainerSchema(objects, true);
+        return new ContainerSchema(objects, true, release);
+    }
+
+    /**
+     * Returns a copy that belongs to a release of the application. Clients send the number with their edits. If the types
+     * of a document's rules have a lower one, the service defers the edits that it would otherwise reject, until it has
+     * been updated. So a rolling deployment loses no edit that only the new release permits.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public ContainerSchema release(int number) {
+        if (number < 0) {
+            throw new IllegalArgumentException("the release must be at least 0, was " + number);
+        }
+        return new ContainerSchema(objects, addsMissing, number);
+    }
+
+    /** Returns the {@linkplain #release(int) release}, which by default is 0. */
+    public int release() {
+        return release;
     }
 
     boolean addsMissing() {
@@ -60,7 +81,7 @@ public final class ContainerSchema {
 
         /** Returns the schema. */
         public ContainerSchema build() {
-            return new ContainerSchema(new LinkedHashMap<>(objects), false);
+            return new ContainerSchema(new LinkedHashMap<>(objects), false, 0);
         }
     }
 }

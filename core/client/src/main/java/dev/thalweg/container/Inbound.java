@@ -35,6 +35,8 @@ final class Inbound implements DeltaManager.Handler {
 
     @Nullable
     Interceptor interceptor;
+    /** The sequence number of the latest edit of another client, or else of the summary that was loaded. */
+    int remoteEditAt;
     private final Container container;
     private @Nullable String openBatch;
     private final List<Runnable> delayed = new ArrayList<>();
@@ -234,6 +236,7 @@ final class Inbound implements DeltaManager.Handler {
             case MessageDecoder.Content.Envelopes several -> {
                 if (!isDuplicate(message, clientId, several.marks())
                         && (container.store == null || !container.store.acknowledge(several, context))) {
+                    remoteEditAt = message.sequenceNumber();
                     envelopes(several.envelopes(), context);
                 }
             }

@@ -137,6 +137,7 @@ final class Loader {
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
         container.quorum.load(protocol);
+        container.inbound.remoteEditAt = protocol.sequenceNumber();
         container.parts.load(tree);
         SummaryNode.Tree channels = tree.tree(DocumentFormat.CHANNELS);
         if (channels == null) {

@@ -53,14 +53,19 @@ final class MessageDecoder {
      * @param batch   true for the first message of a batch, false for the last one, otherwise null
      * @param batchId the id of a batch that was resubmitted or stored, or null
      * @param batchCount the number of consecutive stored batches that were joined, see {@link StoredBatch}
+     * @param metadata   all of it
      */
-    record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount) {
+    record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount, JsonObject metadata) {
         static final Marks NONE = new Marks(null, null, 1);
+
+        Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount) {
+            this(batch, batchId, batchCount, JsonObject.EMPTY);
+        }
 
         private static Marks of(JsonObject metadata) {
             return new Marks(metadata.get("batch") instanceof JsonBoolean mark ? mark.value() : null,
                     metadata.get("batchId") instanceof JsonString id ? id.value() : null,
-                    metadata.get("batchCount") instanceof JsonNumber count ? (int) count.value() : 1);
+                    metadata.get("batchCount") instanceof JsonNumber count ? (int) count.value() : 1, metadata);
         }
     }
 

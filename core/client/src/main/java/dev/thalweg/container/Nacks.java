@@ -99,7 +99,7 @@ final class Nacks {
             container.submissions.separate(first.parts.size());
             connection.reconnect(failure(nack, 0), 0);
             if (known && !container.disposed()) {
-                Withdrawing.run(container, Rejections.reason(nack));
+                Withdrawing.run(container, Rejections.read(nack));
             }
         }
     }

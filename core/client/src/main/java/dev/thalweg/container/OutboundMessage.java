@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.MessageType;
@@ -68,15 +69,16 @@ record OutboundMessage(
      * @param batchId  the id of a batch that is resubmitted or stored, or null
      * @param joined   the number of stored batches of which it consists
      * @param features the features that the document permits
+     * @param forRules further metadata of the first message, or null
      */
     static Batch batch(List<PendingOp> operations, @Nullable String batchId, int joined, int maxMessageSize,
-            Features features) {
+            Features features, @Nullable JsonObject forRules) {
         boolean single = operations.size() == 1;
         if (single || operations.isEmpty() || features.grouping()) {
             String text = single ? operations.get(0).text() : group(operations, batchId);
             RawJson metadata = single
-                    ? metadata(null, batchId, joined, -1, operations.get(0).metadata())
-                    : metadata(null, batchId, joined, operations.size(), null);
+                    ? metadata(null, batchId, joined, -1, operations.get(0).metadata(), forRules)
+                    : metadata(null, batchId, joined, operations.size(), null, forRules);
             int chunk = features.compression() ? OpCompressor.chunk(maxMessageSize) : 0;
             boolean tooLarge = 2 * text.length() + ENVELOPE > maxMessageSize && characters(text) > maxMessageSize
                     || 3 * text.length() + ENVELOPE > Submissions.MAX_BATCH_BYTES
@@ -93,14 +95,27 @@ record OutboundMessage(
         for (int i = 0; i < operations.size(); i++) {
             PendingOp operation = operations.get(i);
             messages.add(of(MessageType.OP, operation.text(),
-                    metadata(mark(i, operations.size()), i == 0 ? batchId : null, joined, -1, operation.metadata())));
+                    metadata(mark(i, operations.size()), i == 0 ? batchId : null, joined, -1, operation.metadata(),
+                            i == 0 ? forRules : null)));
         }
         return new Batch(0, messages);
     }
 
+    /**
+     * Returns the metadata that tells rules how a batch was made, or null if there is none.
+     *
+     * @param overtaken whether the client has received an edit of another one since it made the batch
+     */
+    static @Nullable JsonObject forRules(boolean overtaken, int release) {
+        return !overtaken && release == 0 ? null
+                : JsonObject.builder().putIfPresent("overtaken", overtaken ? JsonValue.of(true) : null)
+                        .putIfPresent("release", release > 0 ? JsonValue.of(release) : null).build();
+    }
+
     /** Returns a batch as one message, however large it is. */
     static OutboundMessage grouped(List<PendingOp> operations, @Nullable String batchId) {
-        return of(MessageType.OP, group(operations, batchId), metadata(null, batchId, 1, operations.size(), null));
+        return of(MessageType.OP, group(operations, batchId),
+                metadata(null, batchId, 1, operations.size(), null, null));
     }
 
     private static String group(List<PendingOp> operations, @Nullable String batchId) {
@@ -109,7 +124,7 @@ record OutboundMessage(
         for (int i = 0; i < operations.size(); i++) {
             writer.beginObject().name("contents").raw(new RawJson(operations.get(i).text()));
             RawJson metadata = metadata(mark(i, operations.size()), i == 0 ? batchId : null, 1, -1,
-                    operations.get(i).metadata());
+                    operations.get(i).metadata(), null);
             if (metadata != null) {
                 writer.name("metadata").raw(metadata);
             }
@@ -124,15 +139,17 @@ record OutboundMessage(
     }
 
     private static @Nullable RawJson metadata(@Nullable Boolean batch, @Nullable String batchId, int joined,
-            int grouped,
-            @Nullable JsonObject own) {
-        if (batch == null && batchId == null && grouped < 0 && own == null) {
+            int grouped, @Nullable JsonObject own, @Nullable JsonObject forRules) {
+        if (batch == null && batchId == null && grouped < 0 && own == null && forRules == null) {
             return null;
         }
         JsonWriter writer = new JsonWriter();
         writer.beginObject();
         for (int i = 0; own != null && i < own.size(); i++) {
             writer.name(own.name(i)).value(own.value(i));
+        }
+        for (int i = 0; forRules != null && i < forRules.size(); i++) {
+            writer.name(forRules.name(i)).value(forRules.value(i));
         }
         if (batch != null) {
             writer.name("batch").bool(batch);

@@ -13,6 +13,8 @@ final class PendingBatch {
 
     /** The reference sequence number for which the operations were encoded. */
     int reference;
+    /** The sequence number up to which its author had seen the edits of others, or -1 if one is known to be unseen. */
+    int seen = -1;
     /** Counts the batches that the container has made; 0 for others. */
     int number;
     /** Whether it comes from a store, so that another client may have sent it. */
@@ -63,6 +65,7 @@ final class PendingBatch {
     PendingBatch unsent(List<PendingOp> others, @Nullable String id) {
         PendingBatch batch = new PendingBatch(others, id);
         batch.reference = reference;
+        batch.seen = seen;
         batch.inherited = inherited;
         batch.number = number;
         return batch;

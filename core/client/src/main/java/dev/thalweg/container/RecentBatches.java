@@ -7,6 +7,7 @@ import dev.thalweg.json.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,28 @@ final class RecentBatches {
      */
     int note(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
         return add(new Batch(sequenceNumber, clientId, csn, explicitId));
+    }
+
+    /**
+     * Returns whether another client has sent a batch after a sequence number in the collaboration window.
+     *
+     * @param ownId the explicit id of a batch of the client, or null
+     */
+    boolean hasOtherAfter(int sequenceNumber, String clientId, @Nullable String ownId) {
+        for (Iterator<Batch> older = batches.descendingIterator(); older.hasNext();) {
+            Batch batch = older.next();
+            if (batch.sequenceNumber() <= sequenceNumber) {
+                return false;
+            }
+            // A summary has only the ids. These begin with the client, or with what its other batches begin with.
+            String origin = StoredBatch.origin(batch.id());
+            boolean own = !batch.clientId().isEmpty() ? batch.clientId().equals(clientId)
+                    : origin.equals(clientId + "_[") || ownId != null && origin.equals(StoredBatch.origin(ownId));
+            if (!own) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Removes the batches that all clients have processed. */

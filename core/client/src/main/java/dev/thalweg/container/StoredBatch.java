@@ -20,9 +20,12 @@ final class StoredBatch {
     final int at;
     /** The reference sequence number with which they can be sent. */
     final int reference;
+    /** See {@link PendingBatch#seen}. */
+    final int seen;
     final List<StoredOperation> operations;
 
-    StoredBatch(String id, int at, int reference, List<StoredOperation> operations) {
+    StoredBatch(String id, int at, int reference, int seen, List<StoredOperation> operations) {
+        this.seen = seen;
         this.id = id;
         this.at = at;
         this.reference = reference;
@@ -32,7 +35,7 @@ final class StoredBatch {
     static StoredBatch of(PendingBatch batch, int at) {
         List<StoredOperation> operations = new ArrayList<>(batch.operations.size());
         batch.operations.forEach(operation -> operations.add(StoredOperation.of(operation)));
-        return new StoredBatch(String.valueOf(batch.batchId), at, batch.reference, operations);
+        return new StoredBatch(String.valueOf(batch.batchId), at, batch.reference, batch.seen, operations);
     }
 
     static StoredBatch read(JsonValue value) throws ProtocolException {
@@ -41,12 +44,16 @@ final class StoredBatch {
         for (JsonValue operation : json.array("operations").values()) {
             operations.add(StoredOperation.read(operation));
         }
-        return new StoredBatch(json.string("id"), json.integer("at", 0, Integer.MAX_VALUE),
-                json.integer("reference", 0, Integer.MAX_VALUE), operations);
+        int reference = json.integer("reference", 0, Integer.MAX_VALUE);
+        return new StoredBatch(json.string("id"), json.integer("at", 0, Integer.MAX_VALUE), reference,
+                json.optionalInteger("seen", -1, Integer.MAX_VALUE, reference), operations);
     }
 
     void write(JsonWriter writer) {
         writer.beginObject().name("id").string(id).name("at").number(at).name("reference").number(reference);
+        if (seen != reference) {
+            writer.name("seen").number(seen);
+        }
         writer.name("operations").beginArray();
         operations.forEach(operation -> operation.write(writer));
         writer.endArray().endObject();
@@ -54,7 +61,7 @@ final class StoredBatch {
 
     /** Returns the batch for another state, with other operations. */
     StoredBatch movedTo(int sequenceNumber, List<StoredOperation> others) {
-        return new StoredBatch(id, sequenceNumber, sequenceNumber, others);
+        return new StoredBatch(id, sequenceNumber, sequenceNumber, seen, others);
     }
 
     /** Returns the part of an id that all batches of an opening have in common. */

@@ -167,6 +167,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         PendingBatch batch = new PendingBatch(submissions.collect(operations), stored.id);
         submissions.referTo(container.sequenceNumber());
         batch.reference = stored.reference;
+        batch.seen = stored.seen;
         batch.inherited = true;
         origins.add(StoredBatch.origin(stored.id));
         submissions.pending.add(batch);
@@ -254,6 +255,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 }
             })), old.batchId);
             batch.reference = reference;
+            // The messages up to here leave the copy, or count as remote in a replay.
+            batch.seen = container.inbound.remoteEditAt > old.seen ? -1 : at;
             submissions.pending.add(batch);
             StoredBatch rebased = StoredBatch.of(batch, at);
             // Acknowledged batches leave the copy now. A replay takes them for remote, and must still include them.

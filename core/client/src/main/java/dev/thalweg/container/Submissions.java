@@ -203,6 +203,7 @@ final class Submissions implements BatchOrder {
         StoreHooks store = container.store;
         PendingBatch batch = new PendingBatch(operations, store == null ? batchId : store.nextBatchId());
         batch.reference = reference();
+        batch.seen = batch.reference;
         batch.number = ++made;
         if (store != null) {
             store.added(batch);
@@ -219,7 +220,8 @@ final class Submissions implements BatchOrder {
         } else if (clientId != null) {
             OutboundMessage.Batch encoded = OutboundMessage.batch(batch.operations, batch.batchId,
                     container.store == null ? 1 : batch.parts.size(), maxMessageSize,
-                    container.parts.metadata.allowed());
+                    container.parts.metadata.allowed(), OutboundMessage.forRules(
+                            container.inbound.remoteEditAt > batch.seen, container.schema.release()));
             List<OutboundMessage> messages = encoded.messages();
             int lead = encoded.lead();
             batch.sent(clientId, container.connection.nextClientSequenceNumber(), lead, messages.size() - lead);
@@ -342,6 +344,10 @@ final class Submissions implements BatchOrder {
                             || StoredBatch.distance(id, batches.get(next).batchId) == parts.size()));
             PendingBatch joined = new PendingBatch(operations, id);
             joined.parts = parts;
+            joined.seen = Integer.MAX_VALUE;
+            for (PendingBatch part : parts) {
+                joined.seen = Math.min(joined.seen, part.seen);
+            }
             transmit(joined);
         }
     }

@@ -8,6 +8,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,15 +55,16 @@ final class Withdrawing {
     /**
      * Withdraws batches.
      *
-     * @param reason why the service has rejected the oldest one, or null to discard all without a report
+     * @param rejection why the service has rejected the oldest one, or null to discard all without a report
      */
-    static void run(Container container, @Nullable String reason) {
+    static void run(Container container, @Nullable Rejection rejection) {
         container.flush();
-        container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(reason));
+        container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(rejection));
         container.submissions.notifyIfSaved();
     }
 
-    private void withdraw(@Nullable String reason) {
+    private void withdraw(@Nullable Rejection rejection) {
+        String reason = rejection == null ? null : rejection.reason();
         submissions.pending.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit) {
                 channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
@@ -91,9 +93,9 @@ final class Withdrawing {
             }
             others.get(i).owner().rollback(others.get(i));
         }
-        if (reason != null && !edits.isEmpty()) {
+        if (rejection != null && !edits.isEmpty()) {
             container.inbound
-                    .afterMessage(() -> submissions.reject(new RejectedEdit(reason, edits), batches.get(0).number));
+                    .afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), batches.get(0).number));
         }
     }
 

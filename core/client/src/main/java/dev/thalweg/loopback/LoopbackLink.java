@@ -63,7 +63,8 @@ public final class LoopbackLink implements ServiceFactory {
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
         call(outcome, answer -> {
             if (mayWrite(false, answer)) {
-                service.createDocument(documentId, summary, user, answer);
+                service.createDocument(documentId, summary, user,
+                scopes == null ? service.options.scopes() : scopes, answer);
             }
         });
     }

@@ -12,6 +12,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.rules.EditRule;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.storage.MemoryObjectStore;
@@ -20,6 +21,7 @@ import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.HashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of the service. */
@@ -33,7 +35,8 @@ final class LoopbackRules implements LoopbackChecks {
     }
 
     @Override
-    public @Nullable Failure checkNew(String documentId, SummaryNode.Tree summary, JsonObject user) {
+    public @Nullable Failure checkNew(String documentId, SummaryNode.Tree summary, JsonObject user,
+            List<String> scopes) {
         try {
             Rules own = rules.of(documentId);
             if (own.isEmpty()) {
@@ -43,7 +46,7 @@ final class LoopbackRules implements LoopbackChecks {
             String commit = Scribe.create(store, documentId, summary, ProtocolState.initial(), 0).latest();
             String reason = own.checkNew(types, new Replica.Source(documentId,
                     new StoredSummary(commit, store.read(store.commit(commit).tree())), Long.MAX_VALUE,
-                    new HashMap<>()), user);
+                    new HashMap<>()), new EditAuthor(user, scopes));
             return reason == null ? null : Failure.permanent(Rules.REJECTED_DOCUMENT, reason);
         } catch (ProtocolException e) {
             return Failure.permanent(400, "cannot create the document: " + e.getMessage());
@@ -80,7 +83,6 @@ final class LoopbackRules implements LoopbackChecks {
 
     @Override
     public Decision check(String documentId, Replica.Batch batch, Client client) {
-        String reason = rules.of(documentId).check(batch, client.user());
-        return reason == null ? Decision.ACCEPT : new Decision.Reject(reason);
+        return rules.of(documentId).check(batch, new EditAuthor(client.user(), client.scopes()));
     }
 }

@@ -296,13 +296,14 @@ public final class LoopbackService implements ServiceFactory {
         }
     }
 
-    void createDocument(String wished, SummaryNode.Tree summary, JsonObject user, Outcome<String> outcome) {
+    void createDocument(String wished, SummaryNode.Tree summary, JsonObject user, List<String> scopes,
+            Outcome<String> outcome) {
         String documentId = wished.isEmpty() ? ids.uuid() : wished;
         if (documents.containsKey(documentId)) {
             outcome.failed(Failure.permanent(409, "document " + documentId + " already exists"));
             return;
         }
-        Failure rejection = rules == null ? null : rules.checkNew(documentId, summary, user);
+        Failure rejection = rules == null ? null : rules.checkNew(documentId, summary, user, scopes);
         if (rejection != null) {
             outcome.failed(rejection);
             return;

@@ -49,6 +49,24 @@ public interface Change {
     /** Returns the keys and indexes below the part, also through handles, like {@code ["cards", "3", "description"]}. */
     List<String> path();
 
+    /**
+     * Returns the identifiers of the tree nodes on the path that have one, the outermost first and also through handles.
+     * A node that the change adds, removes or moves is included. Unlike indexes, they stay the same when nodes move.
+     */
+    default List<String> identifiers() {
+        return List.of();
+    }
+
+    /** Returns where a moved node was, in both changes of a {@link Kind#MOVE}; otherwise null. */
+    default @Nullable Parent oldParent() {
+        return null;
+    }
+
+    /** Returns where a moved node is now, in both changes of a {@link Kind#MOVE}; otherwise null. */
+    default @Nullable Parent newParent() {
+        return null;
+    }
+
     /** Returns the handle of the data structure, which stays the same when its path changes; null if it is unknown. */
     default @Nullable Handle structure() {
         return null;

@@ -2,6 +2,8 @@ package dev.thalweg.rules;
 
 import dev.thalweg.json.JsonObject;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a user wants to change at once: the edits of one transaction or turn of a client, or the content of a new document.
@@ -20,11 +22,67 @@ public interface Edit<T> {
     /** Returns the user in the author's token. */
     JsonObject user();
 
+    /**
+     * Returns the authorities of the author, such as {@code ROLE_APPROVER}, as they were when the token was issued. The
+     * Spring Boot starter takes them from the login. Other tokens list them as scopes like {@code authority:NAME}.
+     *
+     * @throws IllegalStateException if the user has too many for a token
+     */
+    default Set<String> authorities() {
+        return Set.of();
+    }
+
+    /**
+     * Returns whether other clients had edited any part of the document in a way that the author's client had not received
+     * when the edit was made. That also holds for an edit that was made offline and is sent later. It is false if the edit
+     * {@link #creates} the document.
+     */
+    default boolean concurrent() {
+        throw new UnsupportedOperationException();
+    }
+
     /** Returns whether the edit creates the document, also as a copy. Its whole content is then in the changes. */
     boolean creates();
 
     /** Returns the changes. There are none if concurrent edits have left nothing to change. */
     List<Change> changes();
+
+    /**
+     * Returns the nodes of a class in the typed trees that the edit has added, removed, moved or edited. An edit of a
+     * descendant counts, and so does one of a data structure behind a handle in the node.
+     *
+     * <p>A node that was replaced is one change if the new one has the same type and identifier. Without identifiers, that
+     * holds for the nodes under the same key, while a replaced element of a list is a removal and an addition.
+     *
+     * @param nodes a record or sealed interface of the rule's type
+     * @throws IllegalArgumentException if no tree of the type has such nodes
+     */
+    default <N> List<NodeChange<N>> changed(Class<N> nodes) {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
+     * Returns the changes of one field in all nodes of a class, whether the field was set or its node was added, removed
+     * or {@linkplain #changed(Class) replaced}. For a field with a list, map or record, any edit inside counts. No other
+     * field is read.
+     *
+     * @param field  the stored key, which by default is the name of the record's component
+     * @param values the class that the type declares for the field; for a primitive type, its wrapper
+     * @throws IllegalArgumentException if the type has no such nodes or no such field
+     */
+    default <V> List<ValueChange<V>> changed(Class<?> nodes, String field, Class<V> values) {
+        throw new UnsupportedOperationException();
+    }
+
+    /**
+     * Returns the entries of a typed map, directory or OR-map that have another value, or the change of a typed cell.
+     *
+     * @param values the class of the values of the part's codec
+     * @throws IllegalArgumentException if the type declares no such part
+     */
+    default <V> List<ValueChange<V>> changed(String part, Class<V> values) {
+        throw new UnsupportedOperationException();
+    }
 
     /**
      * Returns the document with the edit applied, for reading until the rule returns. Parts that it lacks are empty.
@@ -40,4 +98,20 @@ public interface Edit<T> {
      * @throws IllegalStateException if the rule has returned
      */
     void reject(String reason);
+
+    /** Does the same as {@link #reject(String, String, String)} without a code. */
+    default void reject(String field, String reason) {
+        reject(field, null, reason);
+    }
+
+    /**
+     * Does the same as {@link #reject(String)}. The author's program also receives the first 1,000 characters of the field
+     * and of the code, whose meaning is up to the application.
+     *
+     * @param field where a page shows the reason, or null
+     * @param code  for a program that translates the reason or reacts to it, or null
+     */
+    default void reject(@Nullable String field, @Nullable String code, String reason) {
+        reject(reason);
+    }
 }

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
  *
  * <pre>{@code
  * EditRule<Request> approvals = EditRule.of(Request.TYPE, id -> id.startsWith("request-"), edit -> {
- *     for (Change change : edit.changes()) {
- *         if (change.part().equals("approval") && !approvers.contains(edit.userId())) {
- *             edit.reject("Only approvers decide");
+ *     for (var status : edit.changed(Header.class, "status", Status.class)) {
+ *         if (status.after() == Status.APPROVED && !approvers.contains(edit.userId())) {
+ *             edit.reject("status", "Only approvers decide");
  *         }
  *     }
- * });
+ * }).acceptUpgrades();
  * }</pre>
  *
  * <p>The type is a rule, too: a changed value that it cannot read is rejected before the function is called.
@@ -28,8 +28,11 @@ public final class EditRule<T> {
     private final DocumentType<T> type;
     private final Predicate<String> documents;
     private final Consumer<Edit<T>> check;
+    private final boolean acceptsUpgrades;
 
-    private EditRule(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check) {
+    private EditRule(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check,
+            boolean acceptsUpgrades) {
+        this.acceptsUpgrades = acceptsUpgrades;
         this.type = Objects.requireNonNull(type, "type");
         this.documents = Objects.requireNonNull(documents, "documents");
         this.check = Objects.requireNonNull(check, "check");
@@ -42,10 +45,26 @@ public final class EditRule<T> {
      * @param check     accepts an edit unless it {@linkplain Edit#reject rejects} it. It is called for one edit of a
      *                  document at a time, and for different documents concurrently. It can be called again for the same
      *                  edit, and an accepted edit can still be lost, so it should have no side effects. If it throws, the
-     *                  author keeps the edit and sends it again
+     *                  author keeps the edit and sends it again. But if the cause is a stored value that the type cannot
+     *                  read, the edit is rejected
      */
     public static <T> EditRule<T> of(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check) {
-        return new EditRule<>(type, documents, check);
+        return new EditRule<>(type, documents, check, false);
+    }
+
+    /**
+     * Returns a copy that leaves two kinds of changes to the library: the addition of a part that the rule's type declares,
+     * and a schema of a tree that allows nothing new except what the type declares. The function does not see them in
+     * {@link Edit#changes}, and is not called for an edit without other changes, unless that creates the document. It
+     * still sees the content of a new part.
+     */
+    public EditRule<T> acceptUpgrades() {
+        return new EditRule<>(type, documents, check, true);
+    }
+
+    /** Returns whether the rule was made by {@link #acceptUpgrades}. */
+    public boolean acceptsUpgrades() {
+        return acceptsUpgrades;
     }
 
     /** Returns the type of the documents. */

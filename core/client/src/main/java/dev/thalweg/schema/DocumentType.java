@@ -12,6 +12,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.TypeCheck;
@@ -51,6 +52,21 @@ public final class DocumentType<T> {
             @Override
             public Composition composition(TreeType<?> type) {
                 return new Composition(type.valueClass, type.names, type.parts(), type instanceof UnionTreeType);
+            }
+
+            @Override
+            public Class<?> values(TreeType<?> type) {
+                return type.valueClass;
+            }
+
+            @Override
+            public @Nullable TreeType<?> variant(TreeType<?> type, TreeNode node) {
+                return type.variant(node);
+            }
+
+            @Override
+            public @Nullable TreeType<?> child(TreeType<?> type, @Nullable String key) {
+                return type.child(key);
             }
         });
     }
@@ -96,6 +112,16 @@ public final class DocumentType<T> {
      */
     public DocumentType<T> addMissing() {
         return new DocumentType<>(schema.addMissing(), declared, view, undoAll, true);
+    }
+
+    /**
+     * Returns a copy that belongs to a release of the application. Raise the number whenever the type or its rules
+     * permit something new. See {@link ContainerSchema#release(int)}.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public DocumentType<T> release(int number) {
+        return new DocumentType<>(schema.release(number), declared, view, undoAll, addsMissing);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.thalweg.schema;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.schema.internal.UnreadableValue;
 import java.util.List;
 
 /** Values that are stored as leaves. */
@@ -26,7 +27,7 @@ final class LeafTreeType<T> extends TreeType<T> {
         try {
             return codec.decode(node.value(), key != null ? key : parent != null ? parent.type() : "the root");
         } catch (ProtocolException e) {
-            throw new IllegalStateException(e.getMessage(), e);
+            throw UnreadableValue.of(node, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.schema.internal.UnreadableValue;
 import dev.thalweg.schema.internal.ValuePart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ final class ObjectTreeType<O> extends TreeType<O> {
         V require(TreeNode node) {
             V value = read(node);
             if (value == null) {
-                throw new IllegalStateException("the node of type " + node.type() + " has no \"" + key + "\"");
+                throw UnreadableValue.of(node, "the node of type " + node.type() + " has no \"" + key + "\"");
             }
             return value;
         }
@@ -55,7 +56,18 @@ final class ObjectTreeType<O> extends TreeType<O> {
 
     @Override
     O decode(TreeNode node) {
-        return declared().make().apply(node);
+        Function<TreeNode, O> make = declared().make();
+        try {
+            return make.apply(node);
+        } catch (UnreadableValue e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // Programs catch the exceptions of their own constructors, so it keeps its class.
+            if (e.getSuppressed().length == 0) {
+                e.addSuppressed(UnreadableValue.of(node, String.valueOf(e.getMessage())));
+            }
+            throw e;
+        }
     }
 
     @Override

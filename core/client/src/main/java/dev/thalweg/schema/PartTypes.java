@@ -9,8 +9,10 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.TypeCheck;
+import dev.thalweg.schema.internal.UnreadableValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class PartTypes<T> implements TypeCheck<T> {
     /* A constructor needs all values below its node, so only those of small nodes run for each edit inside them. */
     private static final int MAX_CONSTRUCTED_NODES = 100;
-    private static final int MAX_QUOTED_CHARACTERS = 200;
 
     private final Map<String, Declarations.Part> parts = new LinkedHashMap<>();
     private final boolean addsMissing;
@@ -49,35 +50,39 @@ final class PartTypes<T> implements TypeCheck<T> {
     }
 
     @Override
-    public @Nullable String missing(Set<String> present) {
+    public @Nullable Rejection missing(Set<String> present) {
         List<String> missing = new ArrayList<>(parts.keySet());
         missing.removeIf(present::contains);
-        return addsMissing || missing.isEmpty() ? null : "the document lacks the part " + String.join(", ", missing);
+        return addsMissing || missing.isEmpty() ? null
+                : Rejection.of("the document lacks the part " + String.join(", ", missing));
     }
 
     @Override
-    public @Nullable String structure(String part, SharedObject<?, ?> object) {
+    public @Nullable Rejection structure(String part, SharedObject<?, ?> object) {
         Declarations.Part declared = parts.get(part);
         ChannelType<?> type = declared == null ? null : declared.type();
         return type == null || url(type).equals(url(object.type())) ? null
-                : "the part " + part + " must be of type " + url(type) + ", was " + url(object.type());
+                : new Rejection("the part " + part + " must be of type " + url(type) + ", was " + url(object.type()),
+                        part, Rejection.INVALID_VALUE);
     }
 
     @Override
-    public @Nullable String value(String part, List<String> path, JsonValue value) {
+    public @Nullable Rejection value(String part, List<String> path, JsonValue value) {
         Declarations.Part declared = parts.get(part);
         Codec<?> codec = declared == null ? null : declared.codec();
         try {
             // Longer paths lead into subdirectories, which have no type.
-            Object unused = codec == null || path.size() > 1 ? null : codec.decode(value, name(part, path));
+            Object unused = codec == null || path.size() > 1 ? null
+                    : codec.decode(value, UnreadableValue.field(part, path));
             return null;
         } catch (ProtocolException | RuntimeException e) {
-            return reason(part, path, value, e);
+            return invalid(part, path, value, e);
         }
     }
 
     @Override
-    public @Nullable String node(String part, SharedTree tree, List<String> path, boolean whole, Set<Object> checked) {
+    public @Nullable Rejection node(String part, SharedTree tree, List<String> path, boolean whole,
+            Set<Object> checked) {
         Declarations.Part declared = parts.get(part);
         TreeType<?> type = declared == null ? null : declared.root();
         TreeNode node = tree.root();
@@ -101,7 +106,7 @@ final class PartTypes<T> implements TypeCheck<T> {
             return null;
         }
         if (node == null && required) {
-            return name(part, path) + " must have a value";
+            return invalid(part, path, " must have a value");
         }
         Unreadable found = node == null || !whole ? null : unreadable(type, node, path);
         int outer = above.size();
@@ -113,7 +118,7 @@ final class PartTypes<T> implements TypeCheck<T> {
             // A value that was wrong before this edit must not prevent the edits next to it.
             found = around != null && above.contains(around.node) ? around : null;
         }
-        return found == null ? null : reason(part, found.path, found.node.toJson(), found.cause);
+        return found == null ? null : invalid(part, found.path, found.node.toJson(), found.cause);
     }
 
     private static boolean requires(TreeType<?> owner, String key) {
@@ -156,15 +161,15 @@ final class PartTypes<T> implements TypeCheck<T> {
         }
     }
 
-    private static String reason(String part, List<String> path, JsonValue value, Exception cause) {
-        String json = value.toJson();
-        return name(part, path) + " cannot be "
-                + (json.length() > MAX_QUOTED_CHARACTERS ? json.substring(0, MAX_QUOTED_CHARACTERS) + "…" : json)
-                + (cause.getMessage() == null ? "" : " (" + cause.getMessage() + ")");
+    private static Rejection invalid(String part, List<String> path, JsonValue value, Exception cause) {
+        String detail = cause instanceof UnreadableValue unreadable ? unreadable.detail() : cause.getMessage();
+        return invalid(part, path, " cannot be " + UnreadableValue.quote(value)
+                + (detail == null ? "" : " (" + detail + ")"));
     }
 
-    private static String name(String part, List<String> path) {
-        return path.isEmpty() ? part : part + "." + String.join(".", path);
+    private static Rejection invalid(String part, List<String> path, String problem) {
+        String field = UnreadableValue.field(part, path);
+        return new Rejection(field + problem, field, Rejection.INVALID_VALUE);
     }
 
     private static String url(ChannelType<?> type) {

@@ -11,6 +11,7 @@ import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.dds.tree.internal.UnnamedTypes;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.schema.internal.UnreadableValue;
 import dev.thalweg.schema.internal.ValuePart;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -273,7 +274,7 @@ public abstract class TreeType<T> {
     final void requireFits(TreeNode node) {
         if (!fits(node)) {
             TreeNode parent = node.parent();
-            throw new IllegalStateException((parent == null ? "the node"
+            throw UnreadableValue.of(node, (parent == null ? "the node"
                     : "the node at " + Contents.where(parent.type(), node.key())) + " has the type "
                     + SchemaRules.readable(node.type()) + ", but the program expects " + this);
         }

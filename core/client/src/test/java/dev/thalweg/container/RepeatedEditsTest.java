@@ -256,7 +256,7 @@ class RepeatedEditsTest {
         earlier.flush();
         List<StoredOperation> removal = earlier.submissions.pending.batches.getFirst().operations.stream()
                 .map(StoredOperation::of).toList();
-        copy.batches.add(new StoredBatch("earlier_[1]", copy.end(), copy.end(), removal));
+        copy.batches.add(new StoredBatch("earlier_[1]", copy.end(), copy.end(), copy.end(), removal));
 
         Container opened = new Replay(rig.services(rig.service.link(), ContainerServices.WRITER), rig.documentId,
                 OBJECTS, copy).result().container;

@@ -77,6 +77,11 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
         return object.nameInMessages();
     }
 
+    /** Returns what connects a DDS to its document, or null if it belongs to none. */
+    static @Nullable ChannelHost host(SharedObject<?, ?> object) {
+        return object.hostIfAny();
+    }
+
     /** Returns why a DDS cannot be summarized now, or null if it can; see {@link Kernel#prepareSummary}. */
     static @Nullable String prepareSummary(SharedObject<?, ?> object, int minimumSequenceNumber) {
         return object.kernel().prepareSummary(minimumSequenceNumber);

@@ -20,6 +20,11 @@ public interface ChannelHost {
         return null;
     }
 
+    /** Returns the id of the document, for messages, or null if it has none yet. By default, returns null. */
+    default @Nullable String documentId() {
+        return null;
+    }
+
     /** Returns whether other clients can see the channel. Until then, operations take effect immediately. */
     boolean attached();
 

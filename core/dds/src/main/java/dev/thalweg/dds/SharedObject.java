@@ -68,6 +68,10 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return operation != null;
     }
 
+    final @Nullable ChannelHost hostIfAny() {
+        return host;
+    }
+
     final String nameInMessages() {
         String key = host == null ? null : host.key();
         return key == null ? id : "\"" + key + "\"";

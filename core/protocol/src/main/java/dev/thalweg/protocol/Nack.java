@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,7 @@ public record Nack(
 
     /**
      * Decodes a nack. The client already has the {@code operation}, so it is left out, except for the client sequence
-     * number in a nack with the code 403, which tells which edit is forbidden.
+     * number and the metadata in a nack with the code 403, which tell which edit is forbidden and why.
      */
     public static Nack read(JsonObject object) throws ProtocolException {
         JsonObject content = object.object("content");
@@ -95,7 +96,8 @@ public record Nack(
         int code = content.optionalInteger("code", 0, 999, 400);
         DocumentMessage operation = code == 403 && object.get("operation") instanceof JsonObject sent
                 ? new DocumentMessage(sent.optionalInteger("clientSequenceNumber", -1, Integer.MAX_VALUE, -1), -1,
-                        MessageType.OP, null, null, null)
+                        MessageType.OP, null,
+                        sent.get("metadata") instanceof JsonObject labels ? RawJson.of(labels) : null, null)
                 : null;
         return new Nack(object.optionalInteger("sequenceNumber", -1, Integer.MAX_VALUE, -1), code,
                 Type.of(type == null ? "" : type),

@@ -1,9 +1,12 @@
 package dev.thalweg.spring;
 
 import dev.thalweg.json.JsonObject;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
 
 /**
  * Decides who may open which document. Without such a bean, the application issues no tokens.
@@ -38,6 +41,16 @@ public interface DocumentAuthorizer {
      */
     default Set<String> writableParts(Authentication user, String documentId) {
         return Set.of();
+    }
+
+    /**
+     * Returns the authorities that rules get from {@code Edit.authorities()}; by default all of the user's. If the
+     * application has rules, they are in the user's token, and other users do not see them. Each takes ten characters more
+     * than its name, and a token has room for 2,000.
+     */
+    default Set<String> authorities(Authentication user, String documentId) {
+        return user.getAuthorities().stream().map(GrantedAuthority::getAuthority).filter(Objects::nonNull)
+                .collect(Collectors.toSet());
     }
 
     /**

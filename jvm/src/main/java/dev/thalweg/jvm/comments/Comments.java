@@ -13,6 +13,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
+import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
 import java.time.Instant;
@@ -90,7 +91,8 @@ public final class Comments {
      */
     public static EditRule<Comments> rule(String part, Predicate<String> documents, Predicate<Edit<?>> moderators) {
         Objects.requireNonNull(moderators, "moderators");
-        return EditRule.of(DocumentType.of(parts -> in(parts, part)).addMissing(), documents, edit -> {
+        var type = DocumentType.of(parts -> in(parts, part)).addMissing().release(Rules.EVERY_RELEASE);
+        return EditRule.of(type, documents, edit -> {
             String reason = new AuthorCheck(edit, part).reason();
             if (reason != null && !moderators.test(edit)) {
                 edit.reject(reason);

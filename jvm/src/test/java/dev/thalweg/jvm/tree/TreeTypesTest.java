@@ -133,7 +133,7 @@ class TreeTypesTest {
         assertThat(newer.root().value()).isEqualTo(new NewCard("Sand", Optional.of("Ada")));
         assertThatThrownBy(older::upgradeSchema).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(TypedTree.over(older.tree(), TreeTypes.of("bored", Card.class))::root)
-                .hasMessage("the node has the type board.Card, but the program expects bored.Card");
+                .hasMessageEndingWith("the node has the type board.Card, but the program expects bored.Card");
     }
 
     @Test

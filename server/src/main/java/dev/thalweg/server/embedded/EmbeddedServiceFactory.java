@@ -5,6 +5,7 @@ import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.storage.DocumentKey;
@@ -33,7 +34,8 @@ final class EmbeddedServiceFactory implements ServiceFactory {
             documents.stored().requireQuota(grant.access().tenantId());
             String id = StoredDocuments.idFor(documentId);
             DocumentKey key = new DocumentKey(grant.access().tenantId(), id);
-            documents.stored().create(key, summary, ProtocolState.initial(), grant.access().user());
+            documents.stored().create(key, summary, ProtocolState.initial(),
+                    new EditAuthor(grant.access().user(), grant.access().scopes()));
             if (grant.revocable() != null) {
                 grant.revocable().authority().created(key, grant.credential(id).user());
             }

@@ -2,6 +2,7 @@ package dev.thalweg.server.http;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.Committer;
@@ -78,8 +79,14 @@ public final class StoredDocuments {
      */
     public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, JsonObject user)
             throws RestException, ProtocolException, StoreException {
+        create(key, summary, state, new EditAuthor(user, List.of()));
+    }
+
+    /** Does the same for the user and the scopes of a token. Not API. */
+    public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author)
+            throws RestException, ProtocolException, StoreException {
         try {
-            storage.create(key, summary, state, user);
+            storage.create(key, summary, state, author);
         } catch (Refusal e) {
             throw new RestException(e);
         }

@@ -12,6 +12,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ final class Grants {
     static Client client(ConnectRequest request, TokenClaims claims) {
         Client asked = request.client();
         List<String> scopes = new ArrayList<>(claims.scopes());
+        scopes.removeIf(Authorities::isAuthority);
         boolean limited = !claims.allows(Scopes.WRITE) && WriteScopes.allowAny(scopes);
         if (!asked.summarizer() || limited) {
             scopes.remove(Scopes.SUMMARY_WRITE);

@@ -1,6 +1,7 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.Rejections;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,17 @@ public sealed interface Decision {
     record Accept() implements Decision {}
 
     /** The author withdraws the batch and gets the reason. */
-    record Reject(String reason) implements Decision {}
+    record Reject(Rejection rejection) implements Decision {
+        /** Rejects without a field or a code. */
+        public Reject(String reason) {
+            this(Rejection.of(reason));
+        }
+
+        /** Returns the text for the author. */
+        public String reason() {
+            return rejection.reason();
+        }
+    }
 
     /** The author keeps the batch, and sends it again after some seconds. */
     record Defer(String reason, double seconds) implements Decision {}
@@ -78,7 +89,7 @@ public sealed interface Decision {
     default @Nullable Nack nack(int clientSequenceNumber) {
         return switch (this) {
             case Accept accept -> null;
-            case Reject reject -> Rejections.rejected(reject.reason(), clientSequenceNumber);
+            case Reject reject -> Rejections.rejected(reject.rejection(), clientSequenceNumber);
             case Defer defer -> Rejections.tryAgain(defer.reason(), defer.seconds());
             case Duplicate duplicate -> new Nack(-1, 409, Nack.Type.BAD_REQUEST, duplicate.reason(), 0, null);
         };

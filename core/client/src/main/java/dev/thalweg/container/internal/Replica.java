@@ -123,6 +123,12 @@ public interface Replica {
         /** Returns what it adds to the {@linkplain Replica#bytes estimate} of the replica. */
         long bytes();
 
+        /** Returns whether its author had not seen all earlier batches of other clients when it made the batch. */
+        boolean concurrent();
+
+        /** Returns the release of its author's application, or 0. */
+        int release();
+
         /** Returns the problem that is known so far, or null. Most are found only by {@link #apply}. */
         @Nullable
         Problem problem();

@@ -13,12 +13,14 @@ import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.rules.Change;
+import dev.thalweg.rules.Parent;
 import dev.thalweg.rules.internal.BatchChanges;
 import dev.thalweg.rules.internal.ChangeRecorder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the log of a document to temporary replicas.
@@ -139,6 +141,10 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         for (Change change : batch.changes()) {
             Handle structure = change.structure();
             changes.add(JsonObject.builder().put("part", change.part()).put("path", JsonArray.ofStrings(change.path()))
+                    .putIfPresent("identifiers",
+                            change.identifiers().isEmpty() ? null : JsonArray.ofStrings(change.identifiers()))
+                    .putIfPresent("oldParent", json(change.oldParent()))
+                    .putIfPresent("newParent", json(change.newParent()))
                     .putIfPresent("structure", structure == null ? null : structure.path())
                     .putIfPresent("listsContent", change.listsContent() ? JsonValue.of(true) : null)
                     .put("kind", KINDS.getOrDefault(change.kind(), "other"))
@@ -150,6 +156,12 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
             changes.add(JsonObject.builder().put("part", "").put("path", JsonArray.EMPTY).put("kind", "other").build());
         }
         return new JsonArray(changes);
+    }
+
+    private static @Nullable JsonObject json(@Nullable Parent parent) {
+        return parent == null ? null
+                : JsonObject.builder().put("path", JsonArray.ofStrings(parent.path())).putIfPresent("id", parent.id())
+                        .build();
     }
 
     private void requireUsable(Replica replica, SequencedMessage applied) throws ProtocolException {

@@ -3,12 +3,16 @@ package dev.thalweg.rules.internal;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.rules.Change;
+import dev.thalweg.rules.Parent;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,25 @@ public final class BatchChanges {
     /** The author must be permitted to edit a part, or else its alternative. */
     private record Need(String part, @Nullable String alternative) {}
 
+    /** The nodes of a part that is a tree, and the places in it of the handles whose structures have changed. */
+    static final class Tree {
+        EditedTree edited;
+        private final Set<Object> handles = new LinkedHashSet<>(0);
+        private @Nullable List<EditedTree.Pair> pairs;
+
+        private Tree(EditedTree edited) {
+            this.edited = edited;
+        }
+
+        List<EditedTree.Pair> pairs() {
+            pairs = pairs == null ? edited.pairs(handles) : pairs;
+            return pairs;
+        }
+    }
+
     final List<Written> written = new ArrayList<>(1);
+    /** By part. */
+    final Map<String, Tree> trees = new LinkedHashMap<>(2);
     /** Whether the batch has an operation other than an allocation of ids. */
     boolean edits;
     /** Whether only the {@linkplain Findings#outermost outermost} changes of trees are added. */
@@ -76,7 +98,37 @@ public final class BatchChanges {
 
     /** Adds a change of a structure at one of its places. */
     void add(Structure structure, HandleIndex.Location location, Findings.Local change) {
-        changes.add(new Located(structure.handle, location, change));
+        changes.add(new Located(structure, location, change));
+        HandleIndex.Holder holder = location.holder();
+        if (holder != null && holder.part() instanceof Structure part) {
+            EditedTree unchanged = trees.containsKey(location.part()) ? null : part.editedTree();
+            if (unchanged != null) {
+                tree(location.part(), unchanged);
+            }
+            Tree tree = trees.get(location.part());
+            if (tree != null) {
+                tree.handles.add(holder.place());
+            }
+        }
+    }
+
+    /** Sets what has happened to the nodes of a part. */
+    void tree(String part, EditedTree edited) {
+        trees.computeIfAbsent(part, unused -> new Tree(edited)).edited = edited;
+    }
+
+    /** Returns the data structure of one of these changes if it is the part itself, or null if it is behind a handle. */
+    @Nullable
+    SharedObject<?, ?> partOf(Change change) {
+        Located located = (Located) change;
+        return located.location.holder() == null && located.location.path().isEmpty() ? located.structure.object : null;
+    }
+
+    /** Throws an {@link IllegalStateException} if values can no longer be computed. */
+    void requireCurrent(Object what) {
+        if (expired) {
+            throw new IllegalStateException("the values of " + what + " must be read before the rule returns");
+        }
     }
 
     /** Ends the time in which values can be computed. */
@@ -85,13 +137,13 @@ public final class BatchChanges {
     }
 
     private final class Located implements Change {
-        private final Handle structure;
+        private final Structure structure;
         private final HandleIndex.Location location;
         private final Findings.Local local;
         private ChangeSink.@Nullable Value before;
         private ChangeSink.@Nullable Value after;
 
-        Located(Handle structure, HandleIndex.Location location, Findings.Local local) {
+        Located(Structure structure, HandleIndex.Location location, Findings.Local local) {
             this.structure = structure;
             this.location = location;
             this.local = local;
@@ -109,7 +161,28 @@ public final class BatchChanges {
 
         @Override
         public Handle structure() {
-            return structure;
+            return structure.handle;
+        }
+
+        @Override
+        public List<String> identifiers() {
+            return Collections.unmodifiableList(HandleIndex.join(location.identifiers(), local.identifiers()));
+        }
+
+        @Override
+        public @Nullable Parent oldParent() {
+            return local.move() == null ? null : parent(local.move().from());
+        }
+
+        @Override
+        public @Nullable Parent newParent() {
+            return local.move() == null ? null : parent(local.move().to());
+        }
+
+        private Parent parent(ChangeSink.Position at) {
+            List<String> identifiers = HandleIndex.join(location.identifiers(), at.identifiers());
+            return new Parent(HandleIndex.join(location.path(), at.path()),
+                    identifiers.isEmpty() ? null : identifiers.get(identifiers.size() - 1));
         }
 
         @Override
@@ -140,9 +213,7 @@ public final class BatchChanges {
         }
 
         private ChangeSink.Value compute(ChangeSink.Value value) {
-            if (expired) {
-                throw new IllegalStateException("the values of " + this + " must be read before the rule returns");
-            }
+            requireCurrent(this);
             return ChangeSink.Value.of(value.get());
         }
 

@@ -341,11 +341,14 @@ public final class ChangeRecorder implements Replica.Observer {
             String owner = change.kind() == Change.Kind.INTERVAL ? intervalOwner(change.path().get(0)) : null;
             current.add(structure, owner == null ? location
                     : new Location(owner, HandleIndex.join(List.of(location.part()), location.path()),
-                            location.fresh()),
+                            location.fresh(), location.identifiers(), null),
                     change);
         }
         if (isPart(structure, location)) {
             current.written.add(new BatchChanges.Written(location.part(), structure.object, found));
+            if (found.tree != null) {
+                current.tree(location.part(), found.tree);
+            }
         }
     }
 

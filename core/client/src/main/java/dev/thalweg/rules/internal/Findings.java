@@ -1,25 +1,43 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.tree.internal.EditedTree;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.rules.Change;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the changes of one data structure, with paths that begin inside it. */
 final class Findings implements ChangeSink {
-    /** A change. */
-    record Local(Change.Kind kind, List<String> path, int position, Value before, Value after) {
+    /**
+     * A change.
+     *
+     * @param identifiers those of the nodes on the path
+     */
+    record Local(Change.Kind kind, List<String> path, int position, Value before, Value after,
+            List<String> identifiers, @Nullable Move move) {
         /** Returns a change of the whole structure that has no values. */
         static Local of(Change.Kind kind) {
-            return new Local(kind, List.of(), -1, Value.NONE, Value.NONE);
+            return new Local(kind, List.of(), -1, Value.NONE, Value.NONE, List.of(), null);
         }
     }
 
     /** See {@link ChangeSink#placed}. */
     record Placed(List<String> path, boolean whole) {}
 
+    /** See {@link ChangeSink#replaced}. */
+    record Entry(List<String> path, @Nullable JsonValue before, @Nullable JsonValue after) {}
+
+    final List<Entry> entries = new ArrayList<>(0);
+    /** The nodes of a tree, or null for other structures. */
+    @Nullable
+    EditedTree tree;
     final List<Local> changes = new ArrayList<>(1);
     final List<Placed> placed = new ArrayList<>(0);
     /** The parts whose intervals the operations on this string have edited, even without an effect. */
@@ -34,6 +52,18 @@ final class Findings implements ChangeSink {
     /** Returns whether the author must be permitted to edit the structure itself. */
     boolean needsOwnPart() {
         return exempt == 0 || exempt < operations;
+    }
+
+    /** Returns the keys and cells that have another value, each with its first and its last one. */
+    List<Entry> netEntries() {
+        Map<List<String>, Entry> byPath = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            Entry first = byPath.get(entry.path);
+            byPath.put(entry.path, first == null ? entry : new Entry(entry.path, first.before, entry.after));
+        }
+        List<Entry> net = new ArrayList<>(byPath.values());
+        net.removeIf(entry -> Objects.equals(entry.before, entry.after));
+        return net;
     }
 
     /** Returns the changes of a tree without those inside a node that an earlier one has added or removed. */
@@ -59,7 +89,17 @@ final class Findings implements ChangeSink {
 
     @Override
     public void changed(Kind kind, List<String> path, int position, Value before, Value after) {
-        changes.add(new Local(switch (kind) {
+        changes.add(new Local(kind(kind), path, position, before, after, List.of(), null));
+    }
+
+    @Override
+    public void replaced(Object place, List<String> path, @Nullable JsonValue before, @Nullable JsonValue after) {
+        entries.add(new Entry(path, before, after));
+        ChangeSink.super.replaced(place, path, before, after);
+    }
+
+    private static Change.Kind kind(Kind kind) {
+        return switch (kind) {
             case SET -> Change.Kind.SET;
             case INSERT -> Change.Kind.INSERT;
             case REMOVE -> Change.Kind.REMOVE;
@@ -68,13 +108,15 @@ final class Findings implements ChangeSink {
             case INTERVAL -> Change.Kind.INTERVAL;
             case SCHEMA -> Change.Kind.SCHEMA;
             case OTHER -> Change.Kind.OTHER;
-        }, path, position, before, after));
+        };
     }
 
     @Override
-    public void repeated(Kind kind, List<String> path, Value before, Value after) {
-        repetitions.add(changes.size());
-        changed(kind, path, -1, before, after);
+    public void changedNode(Kind kind, Position at, Value before, Value after, @Nullable Move move, boolean repeated) {
+        if (repeated) {
+            repetitions.add(changes.size());
+        }
+        changes.add(new Local(kind(kind), at.path(), -1, before, after, at.identifiers(), move));
     }
 
     @Override

@@ -36,14 +36,28 @@ final class HandleIndex {
         private Set<Reference> outgoing = Set.of();
         /* The last reference of each target that has ceased to refer to this one. An undo can restore it. */
         private Map<Target, Reference> former = Map.of();
+
+        /** Returns the identifiers of the nodes above a place in it. */
+        List<String> identifiers(Object place) {
+            return List.of();
+        }
     }
 
     /**
      * A place of a structure in the document.
      *
-     * @param fresh whether the current batch has stored one of the handles on the way, or has added the part
+     * @param fresh       whether the current batch has stored one of the handles on the way, or has added the part
+     * @param identifiers those of the nodes on the path
+     * @param holder      the place of the first handle on the way, or null
      */
-    record Location(String part, List<String> path, boolean fresh) {}
+    record Location(String part, List<String> path, boolean fresh, List<String> identifiers, @Nullable Holder holder) {
+        Location(String part, List<String> path, boolean fresh) {
+            this(part, path, fresh, List.of(), null);
+        }
+    }
+
+    /** A place in the structure of a part. */
+    record Holder(Target part, Object place) {}
 
     /** @param inner the path of the handle inside the value at the place */
     private record Key(Target holder, Object place, List<String> inner, Handle handle) {}
@@ -220,12 +234,15 @@ final class HandleIndex {
 
     private static Location location(String part, Way top) {
         List<String> path = List.of();
+        List<String> identifiers = List.of();
         boolean isFresh = top.target.newParts.contains(part);
         for (Way way = top; way != null && way.down != null; way = way.below) {
             path = join(path, join(way.down.path.get(), way.down.key.inner));
+            identifiers = join(identifiers, way.target.identifiers(way.down.key.place));
             isFresh |= way.down.fresh;
         }
-        return new Location(part, path, isFresh);
+        return new Location(part, path, isFresh, identifiers,
+                top.down == null ? null : new Holder(top.target, top.down.key.place));
     }
 
     static List<String> join(List<String> first, List<String> second) {

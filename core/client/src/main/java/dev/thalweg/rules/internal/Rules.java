@@ -1,21 +1,19 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.tree.SharedTree;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.rules.Change;
-import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.TypeCheck;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +23,13 @@ public final class Rules {
     public static final Rules NONE = new Rules(List.of());
     /** The status with which a new document is rejected. Clients would answer 403 with another token. */
     public static final int REJECTED_DOCUMENT = 422;
+    /** The release of the type of a rule that belongs to the library, and so is as new as every author. */
+    public static final int EVERY_RELEASE = Integer.MAX_VALUE;
 
     private static final int MAX_REASON_CHARACTERS = 1000;
+    private static final int UPDATE_RETRY_SECONDS = 5;
 
-    private record Typed<T>(EditRule<T> rule, TypeCheck<T> type) {}
+    record Typed<T>(EditRule<T> rule, TypeCheck<T> type, DeclaredTypes declared) {}
 
     private final List<Typed<?>> rules;
 
@@ -39,7 +40,7 @@ public final class Rules {
     /** Returns these rules followed by another one. */
     public <T> Rules and(EditRule<T> rule) {
         List<Typed<?>> more = new ArrayList<>(rules);
-        more.add(new Typed<>(rule, Declarations.get().check(rule.type())));
+        more.add(new Typed<>(rule, Declarations.get().check(rule.type()), new DeclaredTypes(rule.type())));
         return new Rules(more);
     }
 
@@ -55,152 +56,109 @@ public final class Rules {
         return some.isEmpty() ? NONE : new Rules(some);
     }
 
-    /**
-     * Applies a batch to its replica, and passes it to all of these rules. Throws what a rule throws.
-     *
-     * @return the reason of the first rejection, or null
-     */
-    public @Nullable String check(Replica.Batch batch, JsonObject user) {
+    /** Applies a batch to its replica, and passes it to all of these rules. Throws what a rule throws. */
+    public Decision check(Replica.Batch batch, EditAuthor author) {
         BatchChanges changes = ChangeRecorder.apply(batch);
         // A client sends the id allocations of a rejected batch again, which no rule may prevent.
-        return changes.refusal() == null && !changes.edits ? null : check(batch.replica(), changes, user, false);
+        return changes.refusal() == null && !changes.edits ? Decision.ACCEPT
+                : check(new RuleCall.Subject(batch.replica(), batch, changes, author));
     }
 
     /**
      * Does the same for the content of a new document.
      *
      * @param source has the first summary as clients will read it
+     * @return the reason of the first rejection, or null
      */
-    public @Nullable String checkNew(ChannelTypes types, Replica.Source source, JsonObject user) {
+    public @Nullable String checkNew(ChannelTypes types, Replica.Source source, EditAuthor author) {
         Replica replica;
         try {
             replica = types.replica(source);
         } catch (ProtocolException | Replica.TooLarge e) {
             return "the document cannot be checked: " + e.getMessage();
         }
-        return check(replica, ChangeRecorder.content(replica), user, true);
+        Decision decision = check(new RuleCall.Subject(replica, null, ChangeRecorder.content(replica), author));
+        return decision instanceof Decision.Reject reject ? reject.reason() : null;
     }
 
-    private @Nullable String check(Replica replica, BatchChanges changes, JsonObject user, boolean creates) {
-        String reason = changes.refusal();
+    private Decision check(RuleCall.Subject subject) {
+        BatchChanges changes = subject.changes();
         try {
+            String refusal = changes.refusal();
+            if (refusal != null) {
+                return refuse(subject, Rejection.of(refusal), rules);
+            }
             // A rule can rely on its type, and on those of the others.
-            for (int i = 0; reason == null && i < rules.size(); i++) {
-                reason = mismatch(rules.get(i).type, changes);
-                if (reason == null && creates) {
-                    reason = rules.get(i).type.missing(replica.container().initialObjects().keySet());
+            for (Typed<?> each : rules) {
+                Rejection rejection = mismatch(each.type, changes);
+                if (rejection == null && subject.batch() == null) {
+                    rejection = each.type.missing(subject.replica().container().initialObjects().keySet());
+                }
+                if (rejection != null) {
+                    return refuse(subject, rejection, List.of(each));
                 }
             }
-            for (int i = 0; reason == null && i < rules.size(); i++) {
-                reason = new Call<>(rules.get(i), replica, changes, user, creates).run();
+            for (Typed<?> each : rules) {
+                Rejection rejection = new RuleCall<>(each, subject).run();
+                if (rejection != null) {
+                    return refuse(subject, rejection, List.of(each));
+                }
             }
+            return Decision.ACCEPT;
         } finally {
             changes.expire();
         }
-        return reason == null || reason.length() <= MAX_REASON_CHARACTERS ? reason
-                : reason.substring(0, MAX_REASON_CHARACTERS);
     }
 
-    private static @Nullable String mismatch(TypeCheck<?> type, BatchChanges changes) {
+    /* The rules of an earlier release cannot tell an invalid edit from one that the author's release permits. */
+    private Decision refuse(RuleCall.Subject subject, Rejection rejection, List<Typed<?>> objecting) {
+        Replica.Batch batch = subject.batch();
+        int own = release(rules);
+        if (batch != null && batch.release() > own && release(objecting) >= 0) {
+            return new Decision.Defer("The edit was made with release " + batch.release()
+                    + " of the application, and waits until the server, which has release " + own + ", is updated",
+                    UPDATE_RETRY_SECONDS);
+        }
+        String field = rejection.field();
+        String code = rejection.code();
+        return new Decision.Reject(new Rejection(shortened(rejection.reason()), field == null ? null : shortened(field),
+                code == null ? null : shortened(code)));
+    }
+
+    /* Returns -1 if all are rules of the library. */
+    private static int release(List<Typed<?>> some) {
+        int highest = -1;
+        for (Typed<?> each : some) {
+            int release = each.rule.type().schema().release();
+            highest = release == EVERY_RELEASE ? highest : Math.max(highest, release);
+        }
+        return highest;
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_REASON_CHARACTERS ? text : text.substring(0, MAX_REASON_CHARACTERS);
+    }
+
+    private static @Nullable Rejection mismatch(TypeCheck<?> type, BatchChanges changes) {
         for (BatchChanges.Written part : changes.written) {
-            String reason = type.structure(part.name(), part.object());
+            Rejection rejection = type.structure(part.name(), part.object());
             if (part.object() instanceof SharedTree tree) {
                 Set<Object> checked = new HashSet<>();
-                for (int i = 0; reason == null && i < part.found().placed.size(); i++) {
+                for (int i = 0; rejection == null && i < part.found().placed.size(); i++) {
                     Findings.Placed placed = part.found().placed.get(i);
-                    reason = type.node(part.name(), tree, placed.path(), placed.whole(), checked);
+                    rejection = type.node(part.name(), tree, placed.path(), placed.whole(), checked);
                 }
             } else {
-                for (int i = 0; reason == null && i < part.found().changes.size(); i++) {
+                for (int i = 0; rejection == null && i < part.found().changes.size(); i++) {
                     Findings.Local change = part.found().changes.get(i);
                     JsonValue value = change.kind() == Change.Kind.SET ? change.after().get() : null;
-                    reason = value == null ? null : type.value(part.name(), change.path(), value);
+                    rejection = value == null ? null : type.value(part.name(), change.path(), value);
                 }
             }
-            if (reason != null) {
-                return reason;
+            if (rejection != null) {
+                return rejection;
             }
         }
         return null;
-    }
-
-    /** One call of one rule. */
-    private static final class Call<T> implements Edit<T> {
-        private final Typed<T> typed;
-        private final Replica replica;
-        private final String documentId;
-        private final BatchChanges changes;
-        private final JsonObject user;
-        private final boolean creates;
-        private @Nullable T after;
-        private @Nullable String reason;
-        private boolean returned;
-
-        Call(Typed<T> typed, Replica replica, BatchChanges changes, JsonObject user, boolean creates) {
-            this.typed = typed;
-            this.replica = replica;
-            this.documentId = replica.container().documentId();
-            this.changes = changes;
-            this.user = user;
-            this.creates = creates;
-        }
-
-        @Nullable
-        String run() {
-            try {
-                typed.rule.check(this);
-                return reason;
-            } finally {
-                returned = true;
-            }
-        }
-
-        @Override
-        public String documentId() {
-            return documentId;
-        }
-
-        @Override
-        public String userId() {
-            return user.get("id") instanceof JsonString id ? id.value() : "";
-        }
-
-        @Override
-        public JsonObject user() {
-            return user;
-        }
-
-        @Override
-        public boolean creates() {
-            return creates;
-        }
-
-        @Override
-        public List<Change> changes() {
-            return changes.changes();
-        }
-
-        @Override
-        public T after() {
-            requireRunning();
-            if (after == null) {
-                after = typed.type.in(replica.container());
-            }
-            return after;
-        }
-
-        @Override
-        public void reject(String text) {
-            requireRunning();
-            if (reason == null) {
-                reason = Objects.requireNonNull(text, "reason");
-            }
-        }
-
-        private void requireRunning() {
-            if (returned) {
-                throw new IllegalStateException("the rule has returned for this edit of " + documentId);
-            }
-        }
     }
 }

@@ -7,6 +7,8 @@ import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.tree.internal.EditedTree;
+import dev.thalweg.dds.tree.internal.TreeChanges;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import java.util.List;
@@ -42,6 +44,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
     Findings content() {
         Findings all = new Findings();
         content(all);
+        all.tree = describer instanceof TreeChanges tree ? tree.whole() : null;
         return all;
     }
 
@@ -65,8 +68,20 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
             describer.finish();
         }
         Findings all = found();
+        all.tree = editedTree();
         found = null;
         return all;
+    }
+
+    /** Returns the nodes of a tree, with the changes that {@link #finish} has not returned; null for other structures. */
+    @Nullable
+    EditedTree editedTree() {
+        return describer instanceof TreeChanges tree ? tree.takeEdited() : null;
+    }
+
+    @Override
+    List<String> identifiers(Object place) {
+        return describer == null ? List.of() : describer.identifiers(place);
     }
 
     private Findings found() {
@@ -89,8 +104,16 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
     }
 
     @Override
-    public void repeated(Kind kind, List<String> path, Value before, Value after) {
-        found().repeated(kind, path, before, after);
+    public void changedNode(Kind kind, Position at, Value before, Value after, @Nullable Move move, boolean repeated) {
+        found().changedNode(kind, at, before, after, move, repeated);
+    }
+
+    @Override
+    public void replaced(Object place, List<String> path, @Nullable JsonValue before, @Nullable JsonValue after) {
+        if (before != null || after != null) {
+            found().entries.add(new Findings.Entry(path, before, after));
+        }
+        ChangeSink.super.replaced(place, path, before, after);
     }
 
     @Override

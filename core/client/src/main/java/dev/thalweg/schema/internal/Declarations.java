@@ -1,6 +1,7 @@
 package dev.thalweg.schema.internal;
 
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TreeType;
@@ -48,4 +49,13 @@ public abstract class Declarations {
 
     /** Returns what a tree type consists of. */
     public abstract Composition composition(TreeType<?> type);
+
+    /** Returns the class of the values of a tree type. */
+    public abstract Class<?> values(TreeType<?> type);
+
+    /** Returns the type that is no union and represents a node, or null if there is none. */
+    public abstract @Nullable TreeType<?> variant(TreeType<?> type, TreeNode node);
+
+    /** Returns the type of the child under a key, or of the elements if the key is null; null if there is none. */
+    public abstract @Nullable TreeType<?> child(TreeType<?> type, @Nullable String key);
 }

@@ -4,12 +4,13 @@ import dev.thalweg.container.Container;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks single values of documents against a {@code DocumentType}. The checks return a reason for the author of the
+ * Checks single values of documents against a {@code DocumentType}. The checks return a rejection for the author of the
  * value, or null if the type can read it or does not declare it. All threads may use it.
  *
  * @param <T> what the application uses
@@ -20,15 +21,15 @@ public interface TypeCheck<T> {
 
     /** Checks that a new document has the parts that opening it would not add. */
     @Nullable
-    String missing(Set<String> parts);
+    Rejection missing(Set<String> parts);
 
     /** Checks the type of a part's data structure. */
     @Nullable
-    String structure(String part, SharedObject<?, ?> object);
+    Rejection structure(String part, SharedObject<?, ?> object);
 
     /** Checks the value of a key, or that of a cell, whose path is empty. */
     @Nullable
-    String value(String part, List<String> path, JsonValue value);
+    Rejection value(String part, List<String> path, JsonValue value);
 
     /**
      * Checks the node at a path, and the constructors of the small objects around it.
@@ -37,5 +38,5 @@ public interface TypeCheck<T> {
      * @param checked the objects whose constructors need not run again; receives more of them
      */
     @Nullable
-    String node(String part, SharedTree tree, List<String> path, boolean whole, Set<Object> checked);
+    Rejection node(String part, SharedTree tree, List<String> path, boolean whole, Set<Object> checked);
 }

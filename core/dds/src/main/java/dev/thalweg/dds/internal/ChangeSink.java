@@ -28,6 +28,12 @@ public interface ChangeSink {
         JsonValue get();
     }
 
+    /** A path in a tree, with the identifiers of the nodes on it that have one, the outermost first. */
+    record Position(List<String> path, List<String> identifiers) {}
+
+    /** The old and the new parent of a moved node. */
+    record Move(Position from, Position to) {}
+
     /**
      * Receives a change.
      *
@@ -35,9 +41,14 @@ public interface ChangeSink {
      */
     default void changed(Kind kind, List<String> path, int position, Value before, Value after) {}
 
-    /** Receives the change of a field that only repeats a part of the previous change, which has replaced a tree node. */
-    default void repeated(Kind kind, List<String> path, Value before, Value after) {
-        changed(kind, path, -1, before, after);
+    /**
+     * Receives a change of a tree.
+     *
+     * @param repeated whether it is that of a field, and only repeats a part of an earlier one that has replaced a node
+     */
+    default void changedNode(Kind kind, Position at, Value before, Value after, @Nullable Move move,
+            boolean repeated) {
+        changed(kind, at.path(), -1, before, after);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.SharedObject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tells a {@link ChangeSink} what sequenced operations do to one data structure that has no pending ones. */
@@ -20,6 +21,11 @@ public interface Describer {
     /** Returns the label of the collection if an operation edits nothing but an interval, or else null. */
     default @Nullable String intervalLabel(ChannelOperation operation) {
         return null;
+    }
+
+    /** Returns the identifiers of the nodes above a place that {@link ChangeSink#stored} has named. */
+    default List<String> identifiers(Object place) {
+        return List.of();
     }
 
     /** Reports what has not been reported yet. Called after a batch that has an operation for the structure. */

@@ -230,6 +230,11 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         public void rolledBack() {
             events.afterEdit(null);
         }
+
+        @Override
+        public TreeNode wrap(Node node) {
+            return SharedTree.this.wrap(node);
+        }
     }
 
     private static final class Type implements ChannelType<SharedTree>, TreeChannelType {

@@ -1,5 +1,8 @@
 package dev.thalweg.protocol.internal;
 
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
@@ -21,8 +24,15 @@ public final class Rejections {
      * @param clientSequenceNumber that of any message of the batch
      */
     public static Nack rejected(String reason, int clientSequenceNumber) {
-        return new Nack(-1, FORBIDDEN, Nack.Type.BAD_REQUEST, MARKER + reason, 0,
-                new DocumentMessage(clientSequenceNumber, -1, MessageType.OP, null, null, null));
+        return rejected(Rejection.of(reason), clientSequenceNumber);
+    }
+
+    /** Does the same with a field and a code. */
+    public static Nack rejected(Rejection rejection, int clientSequenceNumber) {
+        JsonObject labels = JsonObject.builder().putIfPresent("field", rejection.field())
+                .putIfPresent("code", rejection.code()).build();
+        return new Nack(-1, FORBIDDEN, Nack.Type.BAD_REQUEST, MARKER + rejection.reason(), 0, new DocumentMessage(
+                clientSequenceNumber, -1, MessageType.OP, null, labels.size() == 0 ? null : RawJson.of(labels), null));
     }
 
     /**
@@ -33,6 +43,21 @@ public final class Rejections {
      */
     public static Nack tryAgain(String reason, double seconds) {
         return Nack.throttled(reason, seconds, null);
+    }
+
+    /** Returns the reason, field and code of a nack that was made by {@link #rejected}, or null for any other. */
+    public static @Nullable Rejection read(Nack nack) {
+        String reason = reason(nack);
+        DocumentMessage operation = nack.operation();
+        RawJson metadata = operation == null ? null : operation.metadata();
+        try {
+            if (reason != null && metadata != null && metadata.value() instanceof JsonObject labels) {
+                return new Rejection(reason, labels.optionalString("field"), labels.optionalString("code"));
+            }
+        } catch (ProtocolException e) {
+            // The edit must be withdrawn nevertheless.
+        }
+        return reason == null ? null : Rejection.of(reason);
     }
 
     /** Returns the reason of a nack that was made by {@link #rejected}, or null for any other. */

@@ -5,14 +5,18 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
@@ -30,11 +34,14 @@ public final class DocumentTokens {
     private final String backend;
     private final Duration lifetime;
     private final InstantSource clock;
+    /* Only rules use the authorities of a user, so other tokens leave them out. */
+    private final BooleanSupplier hasRules;
     final LongAdder issued = new LongAdder();
     final LongAdder refused = new LongAdder();
 
     DocumentTokens(TokenIssuer issuer, @Nullable DocumentAuthorizer authorizer, String backend, Duration lifetime,
-            InstantSource clock) {
+            InstantSource clock, BooleanSupplier hasRules) {
+        this.hasRules = hasRules;
         this.lifetime = lifetime;
         this.issuer = issuer;
         this.authorizer = authorizer;
@@ -88,12 +95,16 @@ public final class DocumentTokens {
             throw refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
         }
         TokenIssuer limited = issuer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
-        String token = limited.sign(documentId, claim, switch (role) {
+        List<String> scopes = new ArrayList<>(switch (role) {
             case VIEWER -> Stream.concat(Stream.of(Scopes.READ),
                     authorizer.writableParts(user, documentId).stream().sorted().map(part -> WriteScopes.PART + part))
                     .toList();
             case EDITOR -> Scopes.ALL;
         });
+        if (hasRules.getAsBoolean()) {
+            scopes.addAll(Authorities.scopes(authorizer.authorities(user, documentId)));
+        }
+        String token = limited.sign(documentId, claim, scopes);
         issued.increment();
         return token;
     }

@@ -27,6 +27,7 @@ final class LocalService implements Service {
 
     private final EmbeddedService service;
     private final ThalwegClient client;
+    private final boolean hasRules;
     private final EditEvents events;
 
     /** @param dataSource the URL of the application's own database, or an empty text */
@@ -36,6 +37,7 @@ final class LocalService implements Service {
         this.events = events;
         EmbeddedService.Builder builder = builder(properties, dataSource, key.value).onEdit(events::publishWhenStarted);
         customizers.forEach(customizer -> customizer.customize(builder));
+        hasRules = builder.registered().rules() > 0;
         if (properties.sharesPort()) {
             builder.settings(LocalService::requireNoTls);
         }
@@ -152,6 +154,11 @@ final class LocalService implements Service {
     @Override
     public String address() {
         return service.address();
+    }
+
+    @Override
+    public boolean hasRules() {
+        return hasRules;
     }
 
     @Override

@@ -20,6 +20,11 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
 
     Status status();
 
+    /** Returns whether the service runs rules of the application. */
+    default boolean hasRules() {
+        return false;
+    }
+
     /** Sends the backend's pending edits and stops. Further calls do nothing. */
     @Override
     void close();

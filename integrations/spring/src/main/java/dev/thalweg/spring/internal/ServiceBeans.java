@@ -133,13 +133,13 @@ public final class ServiceBeans {
 
     @Bean
     DocumentTokens thalwegTokens(ThalwegProperties properties, TenantKey key,
-            ObjectProvider<DocumentAuthorizer> authorizers) {
+            ObjectProvider<DocumentAuthorizer> authorizers, ObjectProvider<Service> service) {
         DocumentAuthorizer authorizer = authorizers.getIfAvailable();
         if (authorizer == null) {
             LogFactory.getLog(ServiceBeans.class)
                     .warn("Pages cannot open Thalweg documents until the application has a DocumentAuthorizer bean");
         }
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
-                InstantSource.system());
+                InstantSource.system(), () -> service.getObject().hasRules());
     }
 }

@@ -3,7 +3,7 @@ package dev.thalweg.server.session.internal;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.driver.DocumentService.StoredSummary;
-import dev.thalweg.json.JsonObject;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerMonitor;
@@ -64,19 +64,18 @@ public final class RuleCheck implements BatchCheck {
         if (own.isEmpty() || edit == null) {
             return own.isEmpty() || unreadable == null ? Decision.ACCEPT : unreadable;
         }
-        String reason = own.check(edit, submission.client().user());
-        return reason == null ? Decision.ACCEPT : new Decision.Reject(reason);
+        return own.check(edit, new EditAuthor(submission.client().user(), submission.claims().scopes()));
     }
 
     /** Decides on the first summary of a document. Blocks for a limited time. */
-    public Decision checkNew(DocumentKey document, StoredSummary summary, JsonObject user) {
+    public Decision checkNew(DocumentKey document, StoredSummary summary, EditAuthor author) {
         if (!creating.tryAcquire()) {
             return defer(document, "More than " + MAX_CREATING + " new documents are being checked");
         }
         FutureTask<@Nullable String> task = new FutureTask<>(() -> rules.of(document.documentId()).checkNew(
                 Replicas.TYPES,
                 new Replica.Source(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
-                user));
+                author));
         replicas.threads().execute(() -> {
             try {
                 task.run();

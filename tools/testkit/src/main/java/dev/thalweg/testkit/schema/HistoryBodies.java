@@ -40,12 +40,18 @@ final class HistoryBodies {
             new Definition("StoredChange", "One effect of an edit.", object(
                     required("part", TEXT, "Empty if no part refers to the data structure."),
                     required("path", TEXT.list(), "Keys and indexes below the part."),
+                    optional("identifiers", TEXT.list(), "Those of the tree nodes on the path, the outermost first."),
+                    optional("oldParent", ref("MoveParent"), "Where a moved node was."),
+                    optional("newParent", ref("MoveParent"), "Where a moved node is now."),
                     optional("structure", TEXT, "The URL of the handle of the data structure."),
                     optional("listsContent", BOOLEAN, "True for the content of a structure that has got a new place."),
                     required("kind", new Choice(List.of("set", "insert", "remove", "move", "format", "interval",
                             "schema", "other")), ""),
                     optional("position", INTEGER, "That of text, or of the first row or column."),
                     optional("before", ANY, ""), optional("after", ANY, ""))),
+            new Definition("MoveParent", "The node of a tree that a moved node has left or entered.", object(
+                    required("path", TEXT.list(), "Keys and indexes below the part."),
+                    optional("id", TEXT, "The nearest identifier on the path."))),
             new Definition("NamedVersion", "A point that is kept until it is deleted.", object(
                     required("id", TEXT, ""), required("name", TEXT, ""), required("sequenceNumber", INTEGER, ""),
                     required("time", NUMBER, "That of its point, in milliseconds since 1970."),

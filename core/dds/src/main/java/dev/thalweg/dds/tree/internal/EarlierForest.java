@@ -1,7 +1,5 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -71,30 +70,66 @@ final class EarlierForest {
         return path;
     }
 
-    /** Returns the content that a node of the document had. */
-    JsonValue toJson(Node node) {
-        JsonValue value = node.value();
-        if (value != null) {
-            return value;
-        }
-        Set<Place> places = new HashSet<>(byOwner.getOrDefault(node, List.of()));
-        node.children().forEach(child -> places.add(child.place));
-        TreeMap<Integer, JsonValue> elements = new TreeMap<>();
-        TreeMap<String, JsonValue> members = new TreeMap<>();
-        for (Place place : places) {
-            Node child = changed.containsKey(place) ? changed.get(place) : place.node;
-            if (child != null && place instanceof Slot slot) {
-                members.put(slot.key, toJson(child));
-            } else if (child != null) {
-                elements.put(Cells.before((Cell) place, false), toJson(child));
-            }
-        }
-        JsonObject.Builder object = JsonObject.builder();
-        members.forEach(object::put);
-        return node.isArray() ? new JsonArray(new ArrayList<>(elements.values())) : object.build();
+    /** Returns what a place held. */
+    @Nullable
+    Node nodeIn(Place place) {
+        return changed.containsKey(place) ? changed.get(place) : place.node;
     }
 
-    private int index(Cell cell) {
+    /** Returns the number of children that a node had. */
+    int size(Node node) {
+        int size = node.size();
+        for (Place place : byOwner.getOrDefault(node, List.of())) {
+            size += (changed.get(place) == null ? 0 : 1) - (place.node == null ? 0 : 1);
+        }
+        return size;
+    }
+
+    /** Returns the children that a node had, by their places, in the order of indexes or keys. */
+    Map<Place, Node> children(Node node) {
+        Set<Place> places = new HashSet<>(byOwner.getOrDefault(node, List.of()));
+        node.children().forEach(child -> places.add(child.place));
+        TreeMap<Integer, Place> elements = new TreeMap<>();
+        TreeMap<String, Place> members = new TreeMap<>();
+        for (Place place : places) {
+            if (nodeIn(place) != null && place instanceof Slot slot) {
+                members.put(slot.key, place);
+            } else if (nodeIn(place) != null) {
+                elements.put(Cells.before((Cell) place, false), place);
+            }
+        }
+        Map<Place, Node> children = new LinkedHashMap<>();
+        for (Place place : node.isArray() ? elements.values() : members.values()) {
+            children.put(place, Objects.requireNonNull(nodeIn(place)));
+        }
+        return children;
+    }
+
+    /** Returns a detached copy of what a node of the document was. */
+    Node copy(Node node) {
+        JsonValue value = node.value();
+        if (value != null) {
+            return Node.leaf(node.type(), value);
+        }
+        Node copy = node.emptyCopy();
+        Cell last = null;
+        for (Map.Entry<Place, Node> child : children(node).entrySet()) {
+            if (child.getKey() instanceof Slot slot) {
+                copy.put(slot.key, copy(child.getValue()));
+            } else {
+                last = copy.put(last, copy(child.getValue()));
+            }
+        }
+        return copy;
+    }
+
+    /** Returns the content that a node of the document had. */
+    JsonValue toJson(Node node) {
+        return Contents.toJson(copy(node));
+    }
+
+    /** Returns the index that the element in a cell had. */
+    int index(Cell cell) {
         Map.Entry<Integer, Integer> shift = shifts.computeIfAbsent(cell.owner, this::shiftsOf)
                 .lowerEntry(Cells.before(cell, false));
         return Cells.before(cell, true) + (shift == null ? 0 : shift.getValue());

@@ -3,7 +3,10 @@ package dev.thalweg.dds.tree.internal;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeSchema;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,16 @@ final class Forest {
 
     boolean inDocument(Node node) {
         return node.climb(null, false) == top;
+    }
+
+    /** Returns the keys and indexes of a place. Removed nodes continue with the place where they were last. */
+    List<String> path(@Nullable Place place) {
+        List<String> path = new ArrayList<>();
+        for (Place at = place; at != null && at.owner != top; at = at.owner.place) {
+            path.add(at instanceof Slot slot ? slot.key : Integer.toString(Cells.before((Cell) at, true)));
+        }
+        Collections.reverse(path);
+        return path;
     }
 
     /**

@@ -45,6 +45,11 @@ public final class Node {
                 : schema instanceof NodeSchema.MapNode ? new Entries() : null);
     }
 
+    /** Returns a node of the same type without children. Not for leaves. */
+    Node emptyCopy() {
+        return new Node(type, isArray() ? new Cells() : content instanceof Entries ? new Entries() : null);
+    }
+
     /** Returns the name of the type. */
     public String type() {
         return type;

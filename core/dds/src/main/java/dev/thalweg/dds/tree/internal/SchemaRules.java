@@ -5,9 +5,11 @@ import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeSchema;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks schemas, and compares them. */
@@ -50,6 +52,40 @@ public final class SchemaRules {
             }
         }
         return missing == null ? null : readable(missing);
+    }
+
+    /** Returns whether all that a schema allows is allowed by the first or by the second of two others. */
+    public static boolean within(TreeSchema schema, TreeSchema first, TreeSchema second) {
+        Set<List<String>> allowed = allowances(schema);
+        allowed.removeAll(allowances(first));
+        allowed.removeAll(allowances(second));
+        return allowed.isEmpty();
+    }
+
+    /* Each is a type, a key, and a type of children or the kind of the field. */
+    private static Set<List<String>> allowances(TreeSchema schema) {
+        Set<List<String>> all = new HashSet<>();
+        allowances("", "", schema.root(), all);
+        schema.nodes().forEach((type, node) -> {
+            switch (node) {
+                case NodeSchema.ObjectNode object -> {
+                    all.add(List.of(type));
+                    object.fields().forEach((key, field) -> allowances(type, key, field, all));
+                }
+                case NodeSchema.MapNode map -> map.types().forEach(child -> all.add(List.of(type, child)));
+                case NodeSchema.ArrayNode array -> array.types().forEach(child -> all.add(List.of(type, child)));
+                case NodeSchema.LeafNode ignored -> {}
+            }
+        });
+        return all;
+    }
+
+    private static void allowances(String type, String key, FieldSchema field, Set<List<String>> all) {
+        field.types().forEach(child -> all.add(List.of(type, key, child)));
+        all.add(List.of(type, key, field.kind().name()));
+        if (field.kind() == FieldSchema.Kind.OPTIONAL) {
+            all.add(List.of(type, key, FieldSchema.Kind.REQUIRED.name()));
+        }
     }
 
     private static @Nullable String missing(@Nullable NodeSchema next, NodeSchema previous, String type) {
@@ -116,7 +152,8 @@ public final class SchemaRules {
         }
     }
 
-    private static boolean isLeaf(String type) {
+    /** Returns whether a type is one of the leaf types. */
+    public static boolean isLeaf(String type) {
         return SchemaFormat.LEAVES.contains(type);
     }
 }

@@ -4,15 +4,17 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.ChangeSink.Kind;
+import dev.thalweg.dds.internal.ChangeSink.Move;
+import dev.thalweg.dds.internal.ChangeSink.Position;
 import dev.thalweg.dds.internal.ChangeSink.Value;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +31,33 @@ import org.jspecify.annotations.Nullable;
  * left their arrays, from the end of the document and with their earlier paths. Then come the new values, from the start
  * and with their current paths. So each path is right when the changes before it have been applied.
  */
-final class TreeChanges implements Describer {
-    private record Found(Kind kind, List<String> path, Value before, Value after, boolean fields) {}
+public final class TreeChanges implements Describer {
+    /** @param replaced the nodes of a changed field, entry or root; null for other changes */
+    private record Found(Kind kind, Position at, Value before, Value after, @Nullable Move move,
+            @Nullable Replaced replaced) {}
+
+    private record Replaced(@Nullable NodeAt before, @Nullable NodeAt after) {
+        Replaced children(String key) {
+            return new Replaced(before == null ? null : before.child(key), after == null ? null : after.child(key));
+        }
+
+        @Nullable
+        NodeAt latest() {
+            return after == null ? before : after;
+        }
+    }
 
     private final TreeKernel kernel;
     private final Forest forest;
+    private final Function<Node, TreeNode> wrap;
     private final ChangeSink sink;
     private Map<Place, @Nullable Node> journal = new LinkedHashMap<>();
     private StoredSchema schema;
+    private @Nullable EditedTree finished;
 
-    TreeChanges(TreeKernel kernel, Forest forest, SharedObject<?, ?> tree, ChangeSink sink) {
+    TreeChanges(TreeKernel kernel, Forest forest, Function<Node, TreeNode> wrap, SharedObject<?, ?> tree,
+            ChangeSink sink) {
+        this.wrap = wrap;
         this.kernel = kernel;
         this.forest = forest;
         this.sink = sink;
@@ -52,22 +72,46 @@ final class TreeChanges implements Describer {
         Subscription unused = tree.subscribe(event -> {});
     }
 
+    /** Returns the nodes of the batch that has just been {@linkplain #finish finished}. Later calls find no change. */
+    public EditedTree takeEdited() {
+        EditedTree edited = finished == null ? new EditedTree(forest, new EarlierForest(forest, Map.of()), wrap)
+                : finished;
+        finished = null;
+        return edited;
+    }
+
+    /** Returns the nodes of the whole tree, as if one edit had added them. */
+    public EditedTree whole() {
+        Map<Place, @Nullable Node> empty = new LinkedHashMap<>();
+        empty.put(forest.root, null);
+        return new EditedTree(forest, new EarlierForest(forest, empty), wrap);
+    }
+
+    @Override
+    public List<String> identifiers(Object place) {
+        // Removed nodes can be their own ancestors.
+        return place instanceof Node leaf && leaf.climb(null, true) == forest.top ? whole().after(leaf).identifiers()
+                : List.of();
+    }
+
     @Override
     public void finish() {
         kernel.settle();
         EarlierForest earlier = new EarlierForest(forest, journal);
+        EditedTree tree = new EditedTree(forest, earlier, wrap);
+        finished = tree;
         journal = new LinkedHashMap<>();
         schemaChange();
         List<Found> taken = new ArrayList<>();
         List<Found> added = new ArrayList<>();
         Set<Node> visited = new HashSet<>();
         earlier.changed.forEach((place, before) -> {
-            compare(earlier, place, before, taken, added);
+            compare(tree, place, before, taken, added);
             handles(earlier, place.node, visited);
             handles(earlier, before, visited);
         });
-        taken.sort((one, other) -> compare(other.path, one.path));
-        added.sort((one, other) -> compare(one.path, other.path));
+        taken.sort((one, other) -> compare(other.at.path(), one.at.path()));
+        added.sort((one, other) -> compare(one.at.path(), other.at.path()));
         taken.forEach(found -> report(sink, found));
         added.forEach(found -> report(sink, found));
     }
@@ -79,9 +123,11 @@ final class TreeChanges implements Describer {
             to.changed(Kind.SCHEMA, List.of(), -1, Value.NONE, Value.of(forest.schema.json()));
         }
         if (root != null) {
-            report(to, new Found(Kind.SET, List.of(), Value.NONE, () -> Contents.toJson(root), true));
+            NodeAt node = whole().after(root);
+            report(to, new Found(Kind.SET, position(node), Value.NONE, () -> Contents.toJson(root), null,
+                    new Replaced(null, node)));
             to.placed(List.of(), true);
-            handleLeaves(root, new HashSet<>(), leaf -> to.stored(leaf, value(leaf), 1, () -> path(leaf.place)));
+            handleLeaves(root, new HashSet<>(), leaf -> to.stored(leaf, value(leaf), 1, () -> forest.path(leaf.place)));
         }
     }
 
@@ -100,8 +146,8 @@ final class TreeChanges implements Describer {
         }
     }
 
-    private void compare(EarlierForest earlier, Place place, @Nullable Node before, List<Found> taken,
-            List<Found> added) {
+    private void compare(EditedTree tree, Place place, @Nullable Node before, List<Found> taken, List<Found> added) {
+        EarlierForest earlier = tree.earlier;
         Node after = place.node;
         boolean was = earlier.contains(place.owner);
         boolean is = forest.inDocument(place.owner);
@@ -109,27 +155,33 @@ final class TreeChanges implements Describer {
         Value now = after == null ? Value.NONE : () -> Contents.toJson(after);
         Place source = after != null && is && earlier.contains(after) ? earlier.placeOf(after) : null;
         if (after != null && source != null) {
-            taken.add(new Found(Kind.MOVE, earlier.path(after), () -> earlier.toJson(after), Value.NONE, false));
-            added.add(new Found(Kind.MOVE, path(place), Value.NONE, now, false));
+            Move move = new Move(parent(tree.before(after)), parent(tree.after(after)));
+            taken.add(new Found(Kind.MOVE, position(tree.before(after)), () -> earlier.toJson(after), Value.NONE, move,
+                    null));
+            added.add(new Found(Kind.MOVE, position(tree.after(after)), Value.NONE, now, move, null));
         }
         // What happens inside a node that is added or removed belongs to the value of that node.
         if (was && is) {
             boolean whole = place instanceof Slot || after != null && (source == null || source.owner != place.owner);
-            List<String> path = path(whole ? place : place.owner.place);
+            List<String> path = forest.path(whole ? place : place.owner.place);
             sink.placed(path, whole);
             if (place instanceof Slot) {
-                added.add(new Found(after == null ? Kind.REMOVE : Kind.SET, path, old, now, true));
+                Replaced nodes = new Replaced(before == null ? null : tree.before(before),
+                        after == null ? null : tree.after(after));
+                added.add(new Found(after == null ? Kind.REMOVE : Kind.SET,
+                        below(path, tree.after(place.owner).identifiers(), nodes.latest()), old, now, null, nodes));
                 return;
             }
             if (before != null && !forest.inDocument(before)) {
-                taken.add(new Found(Kind.REMOVE, earlier.path(before), old, Value.NONE, false));
+                taken.add(new Found(Kind.REMOVE, position(tree.before(before)), old, Value.NONE, null, null));
             }
             if (after != null && source == null) {
-                added.add(new Found(Kind.INSERT, path, Value.NONE, now, false));
+                added.add(new Found(Kind.INSERT, position(tree.after(after)), Value.NONE, now, null, null));
             }
         } else if (!was && !is && place.owner.climb(null, true) == forest.top && !Node.isGone(place)) {
             // The node was removed earlier, and an undo can bring it back with this edit.
-            added.add(new Found(Kind.OTHER, path(place), Value.NONE, now, false));
+            added.add(new Found(Kind.OTHER, new Position(forest.path(place), tree.after(place.owner).identifiers()),
+                    Value.NONE, now, null, null));
         }
     }
 
@@ -139,7 +191,7 @@ final class TreeChanges implements Describer {
         if (node != null && is != earlier.contains(node)) {
             handleLeaves(node, visited, leaf -> {
                 if (is != earlier.contains(leaf)) {
-                    sink.stored(leaf, value(leaf), is ? 1 : -1, is ? () -> path(leaf.place) : () -> earlier.path(leaf));
+                    sink.stored(leaf, value(leaf), is ? 1 : -1, is ? () -> forest.path(leaf.place) : () -> earlier.path(leaf));
                 }
             });
         }
@@ -164,25 +216,36 @@ final class TreeChanges implements Describer {
         return Objects.requireNonNull(leaf.value());
     }
 
-    /* Removed nodes continue with the place where they were last. */
-    private List<String> path(@Nullable Place place) {
-        List<String> path = new ArrayList<>();
-        for (Place at = place; at != null && at.owner != forest.top; at = at.owner.place) {
-            path.add(at instanceof Slot slot ? slot.key : Integer.toString(Cells.before((Cell) at, true)));
-        }
-        Collections.reverse(path);
-        return path;
+    private static Position position(NodeAt node) {
+        return new Position(node.path(), node.identifiers());
+    }
+
+    private static Position parent(NodeAt node) {
+        NodeAt parent = node.parent();
+        return parent == null ? new Position(List.of(), List.of()) : position(parent);
+    }
+
+    /* Returns the position of a child of the node at another position. */
+    private static Position below(List<String> path, List<String> above, @Nullable NodeAt child) {
+        String id = child == null ? null : child.identifier();
+        return new Position(path, id == null ? above : append(above, id));
+    }
+
+    private static List<String> append(List<String> list, String last) {
+        List<String> longer = new ArrayList<>(list);
+        longer.add(last);
+        return longer;
     }
 
     private static void report(ChangeSink sink, Found found) {
-        sink.changed(found.kind, found.path, -1, found.before, found.after);
-        if (found.fields) {
-            fields(sink, found.path, found.before.get(), found.after.get());
+        sink.changedNode(found.kind, found.at, found.before, found.after, found.move, false);
+        if (found.replaced != null) {
+            fields(sink, found.at, found.replaced, found.before.get(), found.after.get());
         }
     }
 
     /* A rule that guards a field must also learn of a new object around it. */
-    private static void fields(ChangeSink sink, List<String> path, @Nullable JsonValue before,
+    private static void fields(ChangeSink sink, Position at, Replaced nodes, @Nullable JsonValue before,
             @Nullable JsonValue after) {
         JsonObject from = members(before);
         JsonObject to = members(after);
@@ -195,10 +258,11 @@ final class TreeChanges implements Describer {
         for (String key : keys) {
             JsonValue value = to.get(key);
             if (!Objects.equals(from.get(key), value)) {
-                List<String> longer = new ArrayList<>(path);
-                longer.add(key);
-                sink.repeated(value == null ? Kind.REMOVE : Kind.SET, longer, Value.of(from.get(key)), Value.of(value));
-                fields(sink, longer, from.get(key), value);
+                Replaced children = nodes.children(key);
+                Position field = below(append(at.path(), key), at.identifiers(), children.latest());
+                sink.changedNode(value == null ? Kind.REMOVE : Kind.SET, field, Value.of(from.get(key)),
+                        Value.of(value), null, true);
+                fields(sink, field, children, from.get(key), value);
             }
         }
     }

@@ -59,6 +59,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
 
         /** Called after a rollback has. */
         void rolledBack();
+
+        /** Returns the public form of a node. */
+        TreeNode wrap(Node node);
     }
 
     /**
@@ -441,7 +444,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
 
     @Override
     public Describer describe(SharedObject<?, ?> object, ChangeSink sink) {
-        return new TreeChanges(this, forest, object, sink);
+        return new TreeChanges(this, forest, host()::wrap, object, sink);
     }
 
     @Override

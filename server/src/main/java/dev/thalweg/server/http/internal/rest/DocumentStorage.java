@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.Decision;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
@@ -94,10 +95,9 @@ public final class DocumentStorage {
      * Creates a document.
      *
      * @param summary its content
-     * @param user    its author
      * @throws Refusal if it exists, or if a rule does not accept it
      */
-    public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, JsonObject user)
+    public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author)
             throws Refusal, ProtocolException, StoreException {
         requireMissing(key);
         double now = now();
@@ -108,7 +108,7 @@ public final class DocumentStorage {
             // It is read back, because storing can change it, for example by resolving references.
             StoredSummary first = new StoredSummary(scribe.latest(),
                     summaries.readWithoutAttachments(summaries.commit(scribe.latest()).tree()));
-            switch (rules.checkNew(key, first, user)) {
+            switch (rules.checkNew(key, first, author)) {
                 case Decision.Accept accept -> {}
                 case Decision.Reject reject -> throw new Refusal(Rules.REJECTED_DOCUMENT, reject.reason());
                 case Decision.Defer defer -> throw new Refusal(503, defer.reason(), (int) defer.seconds());
@@ -134,7 +134,8 @@ public final class DocumentStorage {
         if (store.header(key) == null) {
             requireQuota(key.tenantId());
             try {
-                create(key, SummaryNode.Tree.EMPTY, ProtocolState.initial(), JsonObject.EMPTY);
+                create(key, SummaryNode.Tree.EMPTY, ProtocolState.initial(),
+                        new EditAuthor(JsonObject.EMPTY, List.of()));
             } catch (Refusal e) {
                 if (store.header(key) == null) {
                     throw e;

@@ -9,6 +9,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.route.Match;
@@ -179,7 +180,8 @@ public final class RestRoutes {
                         : new SummaryTreeJson.Parts(WholeSummary.read(summary), body.has("values")
                                 ? ProtocolState.initial(ProtocolState.readValues(body.array("values")))
                                 : ProtocolState.initial());
-        documents.create(new DocumentKey(tenantId, id), parts.content(), parts.state(), claims.user());
+        documents.create(new DocumentKey(tenantId, id), parts.content(), parts.state(),
+                new EditAuthor(claims.user(), claims.scopes()));
         if (authority != null) {
             authority.created(new DocumentKey(tenantId, id), Credential.user(claims));
         }

@@ -1,0 +1,22 @@
+package dev.thalweg.protocol.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an edit is rejected.
+ *
+ * @param reason the text for the author
+ * @param field  the field at which a page shows it, or null
+ * @param code   what a program tells it from others by, or null
+ */
+public record Rejection(String reason, @Nullable String field, @Nullable String code) {
+    /** The code for a new value that the document's type cannot read. */
+    public static final String INVALID_VALUE = "invalid-value";
+    /** The code for an edit whose rule needs an older value that the type cannot read. */
+    public static final String UNREADABLE_VALUE = "unreadable-value";
+
+    /** Returns one that has only a reason. */
+    public static Rejection of(String reason) {
+        return new Rejection(reason, null, null);
+    }
+}
