@@ -564,6 +564,21 @@ export interface RejectedEdit {
     readonly edits: readonly UnsentEdit[];
 }
 
+/** An edit that the service has neither accepted nor rejected. It is sent again, and all later edits wait behind it. */
+export interface DeferredEdit {
+    /** The reason that the service gave for the latest attempt. */
+    readonly reason: string;
+    /** How often the service has deferred the edit since the document was opened: at least 1. */
+    readonly attempts: number;
+    /** The operations of the edit. */
+    readonly edits: readonly UnsentEdit[];
+    /**
+     * Gives the edit up. It is taken back and reported like a rejected one as soon as the client has connected again. Does
+     * nothing if the service has decided by then.
+     */
+    readonly discard: () => void;
+}
+
 /** An edit that was not added to the document. */
 export interface UnsentEdit {
     /** The path of the data structure, as in handles; `/` for acknowledged edits that the service has lost. */
@@ -647,6 +662,13 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * @returns a function that removes the listener
      */
     onRejectedEdit(listener: (rejected: RejectedEdit) => void): () => void;
+    /**
+     * Adds a listener for an edit that the service defers, for example because a rule fails. It receives the edit after each
+     * attempt, at once if one waits, and `undefined` when none waits any more. It stays in containers that replace this one.
+     *
+     * @returns a function that removes the listener
+     */
+    onDeferredEdit(listener: (deferred: DeferredEdit | undefined) => void): () => void;
     /** Whether there are unacknowledged local edits. */
     readonly dirty: boolean;
     /** The local edits that the service has not acknowledged, for example after the document was closed by an error. */

@@ -1,4 +1,4 @@
-// Renders the status of a document whose edits are rejected, and which is locked. Prints the name of each test that has passed.
+// Renders the status of a document whose edits are rejected or deferred, and which is locked. Prints the name of each test that has passed.
 // usage: node --preserve-symlinks rejected.mjs URL DOCUMENT MANAGER_TOKEN LIMITED_TOKEN, which permits only the part "comments"
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -37,8 +37,11 @@ console.log("parts");
 
 const toasts = [];
 function Banner() {
-    const { rejected, locked, dirty } = useStatus(request);
+    const { rejected, deferred, locked, dirty } = useStatus(request);
     useEffect(() => void (rejected && toasts.push(rejected)), [rejected]);
+    if (deferred) {
+        return h("button", { onClick: deferred.discard }, `${deferred.edits.length}: ${deferred.reason}`);
+    }
     return locked && dirty ? "differs" : locked ? "locked" : "open";
 }
 const element = dom.document.createElement("div");
@@ -54,6 +57,17 @@ for (const count of [1, 2]) {
 }
 assert.equal(toasts[1].edits.length, 1);
 console.log("rejected");
+
+request.edit(() => comments.set("stuck", true));
+request.edit(() => comments.set("count", 3));
+const stuck = assert.rejects(request.synced(), { status: 403, message: /could not be checked/ });
+await until(() => element.textContent === "1: The edit could not be checked");
+element.querySelector("button").click();
+await stuck;
+await until(() => element.textContent === "open");
+await request.synced();
+assert.deepEqual([comments.has("stuck"), comments.get("count")], [false, 3]);
+console.log("deferred");
 
 async function lockWithComment(text) {
     request.disconnect();

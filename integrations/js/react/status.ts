@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { Session } from "../thalweg-local.js";
-import type { ConnectionState, Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
+import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import { all, Observed, useObserved, watch, type ValueSource } from "./values.js";
 
 /** The state of a document's connection and edits. */
@@ -15,6 +15,8 @@ export interface Status {
     readonly locked?: boolean;
     /** The latest edit that the service has rejected. Each rejection is a new object. See `Container.onRejectedEdit`. */
     readonly rejected?: RejectedEdit | undefined;
+    /** The edit that the service defers, while it waits. See `Container.onDeferredEdit`. */
+    readonly deferred?: DeferredEdit | undefined;
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
     readonly closed: { readonly status: number; readonly reason: string } | undefined;
     /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
@@ -54,6 +56,7 @@ export function recordReplacement(container: Container, replaced: NonNullable<St
 function observe(link: Link, contents: ValueSource): [Observed<Status>, () => Status] {
     let edits = 0;
     let storedEdits = -1;
+    let deferred: DeferredEdit | undefined;
     const observed = new Observed<Status>((changed) => {
         const waits = new AbortController();
         let syncing = false;
@@ -90,7 +93,12 @@ function observe(link: Link, contents: ValueSource): [Observed<Status>, () => St
             rejections.set(link, Object.assign(Object.create(null) as object, rejected));
             changed();
         }) : undefined;
-        return all(recordClosing(link), stopRejections, emitter.on("changed", edited), watch(link, update), () => waits.abort());
+        deferred = undefined;
+        const stopDeferrals = "onDeferredEdit" in link ? link.onDeferredEdit((edit) => {
+            deferred = edit;
+            changed();
+        }) : undefined;
+        return all(recordClosing(link), stopRejections, stopDeferrals, emitter.on("changed", edited), watch(link, update), () => waits.abort());
     });
     return [observed, () => ({
         connectionState: link.connectionState,
@@ -99,6 +107,7 @@ function observe(link: Link, contents: ValueSource): [Observed<Status>, () => St
         readOnly: link.readOnly,
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),
+        deferred,
         closed: link.connectionState === "closed" ? closings.get(link) : undefined,
         replaced: replacements.get(link),
     })];

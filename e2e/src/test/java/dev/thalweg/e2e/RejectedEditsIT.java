@@ -50,7 +50,14 @@ class RejectedEditsIT {
                     if (edit.after().getText().contains("secret")) {
                         edit.reject(REASON);
                     }
-                })).start();
+                }))
+                .rule(EditRule.of(DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE)), "request"::equals,
+                        edit -> {
+                            if (edit.after().has("stuck")) {
+                                throw new IllegalStateException("a rule that fails");
+                            }
+                        }))
+                .start();
     }
 
     @AfterAll
@@ -143,7 +150,7 @@ class RejectedEditsIT {
         assertThat(ProcessCommand.of("node", "--preserve-symlinks", "rejected.mjs", service.address(), "request",
                 token("request", List.of(Scopes.READ, Scopes.MANAGE)),
                 token("request", List.of(Scopes.READ, "part:write:comments"))).folder(Samples.install("e2e/react"))
-                .run().lines()).containsExactly("parts", "rejected", "locked", "discarded");
+                .run().lines()).containsExactly("parts", "rejected", "deferred", "locked", "discarded");
     }
 
     private static String token(String documentId, List<String> scopes) {

@@ -107,6 +107,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
                 answers.forEach(answer -> answer.failed(RejectedEdits.failure(edit)));
             }
         });
+        Subscription unusedDeferrals = opened.onDeferredEdit(this::reportDeferred);
         opened.replaceWhenOutdated(this::replaced);
     }
 

@@ -2,9 +2,11 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
+import dev.thalweg.container.internal.DeferredEdits;
 import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listeners;
@@ -38,6 +40,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private @Nullable Consumer<? super T> lostListener;
     private final Listeners<Boolean> readOnlyListeners = new Listeners<>();
     private final RejectedEdits rejections = new RejectedEdits();
+    private final DeferredEdits deferrals = new DeferredEdits();
     private boolean disconnected;
     /* For how long close() waits for acknowledgements. */
     private Duration closeTime = Duration.ofSeconds(5);
@@ -136,6 +139,27 @@ public abstract class SharedDocument<T> extends Shared<T> {
             System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
                     "an edit of {0} was rejected: {1}", name(), edit.reason());
         }
+    }
+
+    /**
+     * Adds a listener for an edit that the service defers, for example because a rule fails. The edit stays pending and is
+     * sent again, unless it is {@linkplain DeferredEdit#discard discarded}. Local-first documents have no such edits.
+     *
+     * @param listener receives the edit after each attempt, at once if one waits, and null when none waits any more; runs on
+     *                 the client's thread
+     */
+    public final Subscription onDeferredEdit(Consumer<? super @Nullable DeferredEdit> listener) {
+        Subscription subscription = run(() -> deferrals.add(listener));
+        return () -> platform().execute(subscription::cancel);
+    }
+
+    final void reportDeferred(@Nullable DeferredEdit edit) {
+        String warning = DeferredEdits.warning(edit);
+        if (warning != null) {
+            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, "{0}: {1}", name(),
+                    warning);
+        }
+        deferrals.tell(edit);
     }
 
     /**

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;
 import java.nio.file.Path;
@@ -155,6 +157,21 @@ class InMemoryServiceTest {
         get(service.settled());
         assertThat(hers.<List<Integer>>read(form -> List.of((int) form.votes().value(), (int) form.notes().value())))
                 .containsExactly(5, 2);
+    }
+
+    @Test
+    void anotherThreadDiscardsAnEditThatARuleCannotCheck() throws Exception {
+        var poll = get(ada.open("poll", VOTES));
+        service.rule(EditRule.of(VOTES, id -> true, edit -> {
+            throw new IllegalStateException("the voters are unknown");
+        }));
+        var deferred = new CompletableFuture<DeferredEdit>();
+        poll.onDeferredEdit(deferred::complete);
+        poll.edit(counter -> counter.increment(1));
+        CompletableFuture<Void> synced = poll.synced();
+        get(deferred).discard();
+        assertThatThrownBy(() -> get(synced)).hasMessageContaining("the voters are unknown");
+        assertThat(votes(poll)).isZero();
     }
 
     @Test

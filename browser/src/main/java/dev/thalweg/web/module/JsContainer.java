@@ -83,6 +83,7 @@ public final class JsContainer {
             writes.rejected(edit);
             unsent.rejected(edit);
         });
+        Subscription unusedDeferrals = container.onDeferredEdit(edit -> unsent.deferred(edit));
         Subscription unusedRefusals = container.onEditRefused(edit -> {
             if (store == null) {
                 refusals++;
@@ -286,6 +287,11 @@ public final class JsContainer {
     @JSExport
     public JSObject onRejectedEdit(JSObject listener) {
         return unsent.onRejected(listener);
+    }
+
+    @JSExport
+    public JSObject onDeferredEdit(JSObject listener) {
+        return unsent.onDeferred(listener);
     }
 
     /** Adds a listener, and returns a function that removes it. */

@@ -16,7 +16,7 @@ final class JsListeners {
     private record Entry(JsListener listener, Subscription subscription) {}
 
     @JSFunctor
-    private interface Unsubscribe extends JSObject {
+    interface Unsubscribe extends JSObject {
         void run();
     }
 
@@ -70,5 +70,5 @@ final class JsListeners {
     private static native void call(JSObject listener, boolean flag);
 
     @JSBody(params = "end", script = "return end;")
-    private static native JSObject function(Unsubscribe end);
+    static native JSObject function(Unsubscribe end);
 }

@@ -1,7 +1,9 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.DeferredEdits;
 import dev.thalweg.container.internal.RejectedEdits;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +12,12 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /**
- * Passes rejected edits, and those that a document without a store cannot send, to their listeners as soon as there are
- * any. The containers that replace each other share it.
+ * Passes rejected and deferred edits, and those that a document without a store cannot send, to their listeners as soon as
+ * there are any. The containers that replace each other share it.
  */
 final class JsUnsentEdits {
     final RejectedEdits rejections = new RejectedEdits();
+    private final DeferredEdits deferrals = new DeferredEdits();
     private List<UnsentEdit> waiting = new ArrayList<>();
     private @Nullable JSObject listener;
 
@@ -44,6 +47,35 @@ final class JsUnsentEdits {
             listener(rejected);""")
     private static native void tell(JSObject listener, String reason, @Nullable String field, @Nullable String code,
             JSObject edits);
+
+    /** Adds a listener for deferred edits, and returns a function that removes it. */
+    JSObject onDeferred(JSObject function) {
+        JSObject checked = Js.function(function, "listener");
+        return JsListeners.unsubscribe(deferrals.add(edit -> {
+            if (edit == null) {
+                tellNone(checked);
+            } else {
+                tellDeferred(checked, edit.reason(), edit.attempts(), JsStore.edits(edit.edits()),
+                        JsListeners.function(edit::discard));
+            }
+        }));
+    }
+
+    void deferred(@Nullable DeferredEdit edit) {
+        String warning = DeferredEdits.warning(edit);
+        if (warning != null) {
+            JsStore.warn(warning);
+        }
+        deferrals.tell(edit);
+    }
+
+    @JSBody(params = "listener", script = "listener(undefined);")
+    private static native void tellNone(JSObject listener);
+
+    @JSBody(params = {"listener", "reason", "attempts", "edits", "discard"}, script = """
+            listener({reason: reason, attempts: attempts, edits: edits, discard: discard});""")
+    private static native void tellDeferred(JSObject listener, String reason, int attempts, JSObject edits,
+            JSObject discard);
 
     /** Adds the edits from an index on. */
     void add(List<UnsentEdit> edits, int from) {

@@ -61,6 +61,7 @@ final class Connection {
     static final int GONE = 410;
 
     final Nacks nacks;
+    final Deferrals deferrals;
     private final Container container;
     private final Timers timers;
     private final ContainerOptions options;
@@ -88,6 +89,7 @@ final class Connection {
     Connection(Container container) {
         this.container = container;
         nacks = new Nacks(container, this);
+        deferrals = new Deferrals(container);
         timers = container.services.timers();
         options = container.services.options();
         backoff = new Backoff(options.initialBackoffMillis(), options.maximumBackoffMillis(),
@@ -169,6 +171,7 @@ final class Connection {
         container.summarizer.lost(failure);
         container.parts.blobs.closed(failure);
         container.stores.close("the container was closed: " + failure.message());
+        deferrals.update();
         container.events.tell(new ContainerEvent.Closed(failure));
     }
 
@@ -280,6 +283,7 @@ final class Connection {
 
     /** Called when a message has been processed. */
     void advanced() {
+        deferrals.update();
         if (state == ConnectionState.CATCHING_UP && attempt != null) {
             attempt.proceed();
         }
@@ -491,6 +495,8 @@ final class Connection {
                 return;
             } else if (writes && leaveAwaited()) {
                 awaitLeave();
+            } else if (writes && deferrals.withdrawIfDue()) {
+                advanced();
             } else if (!writes || readOnly || container.store == null || container.store.prepare()) {
                 ready();
             }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -364,6 +365,11 @@ public final class Container {
      */
     public Subscription onRejectedEdit(Listener<? super RejectedEdit> listener) {
         return events.rejected.add(listener);
+    }
+
+    /** Adds a listener that receives the edit which the service defers after each attempt, and null when none waits. */
+    public Subscription onDeferredEdit(Consumer<? super @Nullable DeferredEdit> listener) {
+        return connection.deferrals.listeners.add(listener);
     }
 
     /** Returns the order of this container's batches. Internal. */

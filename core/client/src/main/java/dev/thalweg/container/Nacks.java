@@ -60,6 +60,7 @@ final class Nacks {
         connection.refreshToken |= worst.code() == 403;
         if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));
+            connection.deferrals.deferred(worst.message());
         } else {
             failed(failure(worst, wait));
         }
