@@ -22,7 +22,9 @@ export async function openOrder(service: Service, latency: HTMLInputElement): Pr
             lines.forEach((line) => line.classList.toggle("rejecting", line.textContent.includes(`"${reason}"`))));
         container.on("dirty", () => lines.forEach((line) => line.classList.remove("rejecting")));
     }
-    const action = button("Break the rule: A approves", "race", () => clients[0].container.initialObjects.approved.set(true));
+    const { approved } = clients[0].container.initialObjects;
+    // The rule sees only values that change, so A withdraws an approval that exists.
+    const action = button("Break the rule: A approves", "race", () => approved.set(!approved.get()));
     const frame = new Frame({ clients, contents: clients.map(order), latency, action, middle });
     return {
         element: frame.element,

@@ -1,6 +1,5 @@
 package dev.thalweg.stub;
 
-import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.Codecs;
@@ -15,7 +14,8 @@ final class DemoRule {
     static final DocumentType<Order> TYPE = DocumentType.of(parts -> new Order(
             parts.cell("sandbags", Codecs.integer(0, Integer.MAX_VALUE)), parts.cell("approved", Codecs.BOOL)));
 
-    static final EditRule<Order> RULE = EditRule.of(TYPE, id -> id.startsWith(PREFIX), DemoRule::check);
+    static final EditRule<Order> RULE = EditRule.of(TYPE, id -> id.startsWith(PREFIX), DemoRule::check)
+            .acceptUpgrades();
 
     /** An order of sandbags. */
     record Order(TypedCell<Integer> sandbags, TypedCell<Boolean> approved) {
@@ -30,11 +30,11 @@ final class DemoRule {
         if (edit.after().amount() > 500) {
             edit.reject("The depot has 500 bags");
         }
-        for (Change change : edit.changes()) {
-            if (change.part().equals("approved")
-                    && !edit.userId().equals("demo-B")) {
-                edit.reject("Only B approves orders");
-            }
+        var approvals =
+                edit.changed("approved", Boolean.class);
+        if (!approvals.isEmpty()
+                && !edit.userId().equals("demo-B")) {
+            edit.reject("Only B approves orders");
         }
     }
 }

@@ -18,6 +18,21 @@ class DemoRuleTest {
     }
 
     @Test
+    void onlyBWithdrawsAnApproval() throws Exception {
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        try (var service = ThalwegClient.inMemory().rule(DemoRule.RULE)) {
+            String id = DemoRule.PREFIX + "1";
+            get(service.client("demo-B").open(id, DemoRule.TYPE, order -> order.approved().set(true)));
+            var document = get(service.client("demo-A").open(id, DemoRule.TYPE));
+            document.onRejectedEdit(rejected -> reasons.add(rejected.reason()));
+            document.edit(order -> order.approved().set(false));
+            document.edit(order -> order.approved().delete());
+            get(service.settled());
+        }
+        assertThat(reasons).isNotEmpty().containsOnly("Only B approves orders");
+    }
+
+    @Test
     void otherDocumentsHaveNoRule() throws Exception {
         assertThat(rejections("order-1", "demo-A")).isEmpty();
         assertThat(rejections("thalweg-demo-report-1", "demo-A")).isEmpty();

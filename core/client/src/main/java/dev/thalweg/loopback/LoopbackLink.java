@@ -64,7 +64,7 @@ public final class LoopbackLink implements ServiceFactory {
         call(outcome, answer -> {
             if (mayWrite(false, answer)) {
                 service.createDocument(documentId, summary, user,
-                scopes == null ? service.options.scopes() : scopes, answer);
+                        scopes == null ? service.options.scopes() : scopes, answer);
             }
         });
     }

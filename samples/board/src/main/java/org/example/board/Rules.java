@@ -1,11 +1,11 @@
 package org.example.board;
 
 import dev.thalweg.jvm.comments.Comments;
-import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import org.example.board.Accounts.Role;
 import org.example.board.BoardDocuments.Card;
+import org.example.board.BoardDocuments.Column;
 import org.example.board.BoardDocuments.Contents;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,24 +23,19 @@ class Rules {
     @Bean
     EditRule<Contents> columnLimits(Accounts accounts) {
         return EditRule.of(BoardDocuments.TYPE, id -> true, edit -> {
-            if (edit.changes().stream().anyMatch(Rules::setsLimit)) {
-                if (!accounts.hasRole(edit.userId(), edit.documentId(), Role.OWNER)) {
-                    edit.reject("Only the owner sets limits.");
-                }
-                checkLimits(edit);
-            } else if (edit.changes().stream().anyMatch(Rules::rearranges)) {
+            boolean setsLimit = !edit.changed("limits", Double.class).isEmpty();
+            if (setsLimit && !accounts.hasRole(edit.userId(), edit.documentId(), Role.OWNER)) {
+                edit.reject("Only the owner sets limits.");
+            } else if (setsLimit || fillsColumn(edit)) {
                 checkLimits(edit);
             }
-        });
+        }).acceptUpgrades();
     }
 
-    private static boolean setsLimit(Change change) {
-        return change.part().equals("limits") && change.kind() != Change.Kind.SCHEMA;
-    }
-
-    /* A card has a path like [columns, 1, cards, 0]. Longer ones, such as those of typing, need no check. */
-    private static boolean rearranges(Change change) {
-        return change.part().equals("board") && change.path().size() <= 4;
+    /* A limit belongs to the id of a column, so a column with a new id counts, too. Typing needs no check. */
+    private static boolean fillsColumn(Edit<Contents> edit) {
+        return edit.changed(Card.class).stream().anyMatch(card -> card.before() == null || card.moved())
+                || !edit.changed(Column.class, "id", String.class).isEmpty();
     }
 
     private static void checkLimits(Edit<Contents> edit) {
