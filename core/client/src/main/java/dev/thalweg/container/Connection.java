@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
@@ -249,8 +250,24 @@ final class Connection {
         for (OutboundMessage message : outbound) {
             messages.add(new DocumentMessage(++open.clientSequenceNumber, referenceSequenceNumber, message.type(),
                     message.contents(), message.metadata(), message.compression()));
+            if (message.type() != MessageType.OP && message.type() != MessageType.NOOP) {
+                open.lastProposal = open.clientSequenceNumber;
+            }
         }
         open.delta.submit(messages);
+    }
+
+    /**
+     * Continues with an earlier client sequence number, because the service has ignored the messages from there on.
+     * Returns false instead if one of them was a proposal or a summary, whose loss only a disconnect can report.
+     */
+    boolean rewind(int clientSequenceNumber) {
+        Attempt open = attempt;
+        if (open == null || open.lastProposal >= clientSequenceNumber) {
+            return false;
+        }
+        open.clientSequenceNumber = clientSequenceNumber - 1;
+        return true;
     }
 
     /** Sends a signal. Does nothing without a connection, and waits while it may lead to another document. */
@@ -405,6 +422,7 @@ final class Connection {
         private @Nullable String clientId;
         private double connectedAt;
         private int clientSequenceNumber;
+        private int lastProposal;
         private boolean writes;
         private boolean joined;
         private boolean caughtUp;

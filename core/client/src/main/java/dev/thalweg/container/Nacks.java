@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.RetryPolicy;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Rejections;
@@ -9,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reacts to nacks. The service sequences nothing after a nack, so each leads to a new connection. A batch that a rule
- * has rejected is withdrawn before; all others are sent again.
+ * Reacts to nacks. The service ignores everything after a refused message, so the pending batches are sent again, except
+ * for a rejected one, which is withdrawn. That happens on a new connection, unless the service lets this one resume.
  */
 final class Nacks {
     static final int TOO_LARGE = 413;
@@ -21,6 +23,10 @@ final class Nacks {
     private int failures;
     /* The rejection on the current connection, until its batch is withdrawn. */
     private @Nullable Nack rejection;
+    /* The client sequence number with which the current connection resumes, or 0 if it does not wait for that. */
+    private int resumeAt;
+    /* The delay that the service has asked for before that, while it lasts. */
+    private @Nullable Subscription delay;
 
     Nacks(Container container, Connection connection) {
         this.container = container;
@@ -30,11 +36,18 @@ final class Nacks {
     /** Called when an operation was acknowledged. */
     void progress() {
         failures = 0;
+        container.submissions.typing.reset();
     }
 
     /** Called when the connection has ended. A batch that has not been withdrawn yet is rejected again. */
     void disconnected() {
         rejection = null;
+        resumeAt = 0;
+        if (delay != null) {
+            delay.cancel();
+            delay = null;
+        }
+        container.submissions.pending.waiting.clear();
     }
 
     void received(List<Nack> nacks) {
@@ -80,12 +93,16 @@ final class Nacks {
     }
 
     /**
-     * Withdraws a rejected batch if that is due. A nack can overtake the acknowledgements of earlier batches, and an
-     * editor can hold back all changes while the user composes a character.
+     * Withdraws a rejected batch, or resumes afterwards, if that is due. A nack can overtake the acknowledgements of
+     * earlier batches, and an editor can hold back all changes while the user composes a character.
      */
     void proceed() {
         Nack nack = rejection;
-        if (nack == null || container.deltas.held()) {
+        if (container.deltas.held()) {
+            return;
+        }
+        if (nack == null) {
+            resumeIfDue();
             return;
         }
         DocumentMessage message = nack.operation();
@@ -95,13 +112,56 @@ final class Nacks {
         if (first == null || first.clientId() == null || csn < first.nextCsn()) {
             failed(failure(nack, 0));
         } else if (csn < first.endCsn()) {
-            // Of joined batches, only one may be at fault. Cancelled edits are older, and must be sent first.
-            boolean known = first.parts.size() <= 1 && pending.cancelled.isEmpty();
-            container.submissions.separate(first.parts.size());
+            rejected(first, nack);
+        }
+    }
+
+    private void rejected(PendingBatch first, Nack nack) {
+        Submissions submissions = container.submissions;
+        boolean again = submissions.typing.rejected(first, nack.message());
+        // Of joined batches, only one may be at fault. Cancelled edits are older, and must be sent first.
+        boolean known = (first.parts.size() <= 1 || first.typing && again) && submissions.pending.cancelled.isEmpty();
+        if (!known) {
+            submissions.separate(first.parts.size());
+        }
+        submissions.window.rejected();
+        if (Rejections.isResumable(nack) && first.isUnacknowledged() && !awaitsResult()) {
+            rejection = null;
+            resumeAt = first.nextCsn();
+            submissions.pause();
+            delay = container.services.timers().schedule(nack.retryAfterSeconds() * 1000, () -> {
+                delay = null;
+                proceed();
+            });
+        } else {
             connection.reconnect(failure(nack, 0), 0);
-            if (known && !container.disposed()) {
-                Withdrawing.run(container, Rejections.read(nack));
-            }
+        }
+        if (known && !container.disposed()) {
+            Withdrawing.run(container, Rejections.read(nack), Math.max(1, first.parts.size()));
+        }
+    }
+
+    /* Queues, task managers and their like expect that they are resubmitted only after their client has left. */
+    private boolean awaitsResult() {
+        boolean[] found = {false};
+        container.submissions.forEach(operation -> found[0] |= operation instanceof PendingOp.Edit edit
+                && !edit.operation().repeatable(false) && ChannelDriver.positional(edit.owner().object()) == null);
+        return found[0];
+    }
+
+    private void resumeIfDue() {
+        if (resumeAt == 0 || delay != null || container.store != null && !container.store.prepare()) {
+            return;
+        }
+        int clientSequenceNumber = resumeAt;
+        resumeAt = 0;
+        container.flush();
+        if (!awaitsResult() && connection.rewind(clientSequenceNumber)) {
+            container.inbound.resubmit();
+            // The service may have ignored a noop, too.
+            container.noops.received();
+        } else {
+            connection.reconnect(Failure.temporary(0, "the service has ignored messages after a rejected edit"), 0);
         }
     }
 

@@ -59,7 +59,8 @@ final class NoopScheduler {
     }
 
     private void send() {
-        if (container.connection.sends()) {
+        // Batches that wait have older reference sequence numbers, which the minimum must not pass.
+        if (container.connection.sends() && container.submissions.pending.waiting.isEmpty()) {
             sent();
             container.connection.send(List.of(OutboundMessage.NOOP), container.deltas.sequenceNumber());
         }

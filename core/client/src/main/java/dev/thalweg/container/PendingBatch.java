@@ -21,6 +21,8 @@ final class PendingBatch {
     boolean inherited;
     /** The batches that were joined to this one. */
     List<PendingBatch> parts = List.of();
+    /** Whether its parts are decided together, see {@link RejectedTyping}. */
+    boolean typing;
     /** The client id of the connection on which it was sent, or null if it has not been sent. */
     private @Nullable String clientId;
 
@@ -45,6 +47,16 @@ final class PendingBatch {
         this.firstCsn = firstCsn;
         this.lead = lead;
         this.messages = messages;
+    }
+
+    /** Records that the service has ignored the batch, and that its client sequence numbers will be used again. */
+    void ignored() {
+        clientId = null;
+    }
+
+    /** Returns whether no message of it has been acknowledged. */
+    boolean isUnacknowledged() {
+        return acknowledged == 0;
     }
 
     @Nullable

@@ -15,6 +15,8 @@ final class PendingState {
      * older than all {@link #batches}, but no acknowledgement is due for them.
      */
     final ArrayDeque<PendingBatch> cancelled = new ArrayDeque<>();
+    /** The newest of the {@link #batches} if the {@link SendWindow} has no room for them on the current connection. */
+    final ArrayDeque<PendingBatch> waiting = new ArrayDeque<>();
     private int count;
 
     /** Returns the number of pending operations. */
@@ -113,6 +115,7 @@ final class PendingState {
         all.addAll(batches);
         cancelled.clear();
         batches.clear();
+        waiting.clear();
         count = 0;
         return all;
     }

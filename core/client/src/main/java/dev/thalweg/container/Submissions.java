@@ -39,6 +39,8 @@ final class Submissions implements BatchOrder {
     private final Container container;
     private final Outbox outbox;
     final PendingState pending = new PendingState();
+    final SendWindow window = new SendWindow(pending);
+    final RejectedTyping typing = new RejectedTyping();
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -214,10 +216,16 @@ final class Submissions implements BatchOrder {
     /** Adds a batch to the pending ones, and sends it if there is a connection. */
     void transmit(PendingBatch batch) {
         pending.add(batch);
-        String clientId = container.connection.clientId();
         if (withheld || !container.connection.sends()) {
             container.connection.write();
-        } else if (clientId != null) {
+        } else if (window.admits(batch)) {
+            write(batch);
+        }
+    }
+
+    private void write(PendingBatch batch) {
+        String clientId = container.connection.clientId();
+        if (clientId != null) {
             OutboundMessage.Batch encoded = OutboundMessage.batch(batch.operations, batch.batchId,
                     container.store == null ? 1 : batch.parts.size(), maxMessageSize,
                     container.parts.metadata.allowed(), OutboundMessage.forRules(
@@ -227,7 +235,7 @@ final class Submissions implements BatchOrder {
             batch.sent(clientId, container.connection.nextClientSequenceNumber(), lead, messages.size() - lead);
             container.noops.sent();
             // Send each chunk separately, because together they would exceed the socket's limit.
-            int reference = reference();
+            int reference = batch.reference;
             for (int i = 0; i < lead && clientId.equals(container.connection.clientId()); i++) {
                 container.connection.send(List.of(messages.get(i)), reference);
             }
@@ -249,6 +257,13 @@ final class Submissions implements BatchOrder {
                         0);
             }
         });
+    }
+
+    /** Sends nothing until the next resubmission, because the service has ignored all pending batches. */
+    void pause() {
+        withheld = true;
+        pending.waiting.clear();
+        pending.batches.forEach(PendingBatch::ignored);
     }
 
     /** See {@link Container#propose}. */
@@ -318,8 +333,9 @@ final class Submissions implements BatchOrder {
             boolean whole = remaining.size() == batch.operations.size();
             for (PendingBatch part : whole && !batch.parts.isEmpty() ? batch.parts : List.of(batch)) {
                 PendingBatch unsent = part.unsent(whole ? part.operations : remaining,
-                        store == null ? part.resubmissionId(container.services.ids().uuid())
-                                : part.batchId == null ? store.nextBatchId() : part.batchId);
+                        part.batchId != null ? part.batchId
+                                : store == null ? part.resubmissionId(container.services.ids().uuid())
+                                        : store.nextBatchId());
                 unsent.inherited |= batch.clientId() != null;
                 all.add(unsent);
             }
@@ -327,10 +343,12 @@ final class Submissions implements BatchOrder {
         return all;
     }
 
-    /** Sends batches that are resubmitted. If there are many, consecutive ones are joined. */
+    /** Sends batches that are resubmitted. Consecutive ones are joined if there are many, or if typing is rejected. */
     void transmitAll(List<PendingBatch> batches) {
         int limit = batches.size() > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
+        int keys = typing.together(batches);
         for (int next = 0; next < batches.size();) {
+            boolean typed = next == 0 && keys > 1;
             List<PendingBatch> parts = new ArrayList<>();
             List<PendingOp> operations = new ArrayList<>();
             String id = batches.get(next).batchId;
@@ -339,11 +357,15 @@ final class Submissions implements BatchOrder {
                 bytes += batches.get(next).bytes();
                 operations.addAll(batches.get(next).operations);
                 parts.add(batches.get(next++));
-            } while (next > separate && next < batches.size() && bytes + batches.get(next).bytes() <= limit
+            } while ((typed ? next < keys : next > separate && next < batches.size())
+                    && bytes + batches.get(next).bytes() <= (typed ? MAX_BATCH_BYTES : limit)
                     && (container.store == null
                             || StoredBatch.distance(id, batches.get(next).batchId) == parts.size()));
             PendingBatch joined = new PendingBatch(operations, id);
             joined.parts = parts;
+            joined.typing = typed;
+            joined.number = parts.get(0).number;
+            joined.reference = reference();
             joined.seen = Integer.MAX_VALUE;
             for (PendingBatch part : parts) {
                 joined.seen = Math.min(joined.seen, part.seen);
@@ -402,6 +424,10 @@ final class Submissions implements BatchOrder {
         acknowledging(() -> acknowledged.forEach(operation -> acknowledge(operation, batch, context)));
         if (context.clientId().equals(container.connection.clientId())) {
             container.connection.progress();
+            window.acknowledged();
+            for (PendingBatch next = window.next(); next != null && !withheld; next = window.next()) {
+                write(next);
+            }
         }
         notifyIfSaved();
     }
@@ -452,6 +478,8 @@ final class Submissions implements BatchOrder {
     void notifyIfSaved() {
         if (dirty && !acknowledging && count() == 0) {
             dirty = false;
+            window.open();
+            typing.reset();
             container.events.tell(new ContainerEvent.Saved());
         }
     }

@@ -220,6 +220,7 @@ final class Summarizer {
             if (holding) {
                 holding = false;
                 container.deltas.release();
+                timers.schedule(0, container.connection.nacks::proceed);
             }
         }
     }

@@ -52,18 +52,24 @@ final class Withdrawing {
         submissions = container.submissions;
     }
 
+    /** Withdraws the oldest batch, or all if there is no rejection. */
+    static void run(Container container, @Nullable Rejection rejection) {
+        run(container, rejection, 1);
+    }
+
     /**
      * Withdraws batches.
      *
      * @param rejection why the service has rejected the oldest one, or null to discard all without a report
+     * @param count     the number of batches that were joined to that one
      */
-    static void run(Container container, @Nullable Rejection rejection) {
+    static void run(Container container, @Nullable Rejection rejection, int count) {
         container.flush();
-        container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(rejection));
+        container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(rejection, count));
         container.submissions.notifyIfSaved();
     }
 
-    private void withdraw(@Nullable Rejection rejection) {
+    private void withdraw(@Nullable Rejection rejection, int count) {
         String reason = rejection == null ? null : rejection.reason();
         submissions.pending.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit) {
@@ -74,8 +80,8 @@ final class Withdrawing {
         for (int i = 0; i < batches.size(); i++) {
             PendingBatch batch = batches.get(i);
             List<Integer> indexes = indexes(batch);
-            if (reason == null || i == 0 || !keep(batch, indexes)) {
-                remove(batch, indexes, i == 0 && reason != null ? reason : NEEDS);
+            if (reason == null || i < count || !keep(batch, indexes)) {
+                remove(batch, indexes, i < count && reason != null ? reason : NEEDS);
             }
         }
         channels.values().forEach(channel -> {

@@ -11,6 +11,7 @@ import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.sequencing.Ticket;
@@ -38,6 +39,10 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             return List.of(document.decide(connection, message));
         }
         connection.held = connection.held == null ? new BatchAssembler() : connection.held;
+        if (connection.resumeAt > 0 && message.clientSequenceNumber() == connection.resumeAt) {
+            connection.refused = false;
+            connection.resumeAt = 0;
+        }
         List<DocumentMessage> batch = connection.refused ? null : connection.held.add(message);
         if (batch == null) {
             return List.of();
@@ -66,6 +71,10 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         }
         takeBack.run();
         connection.refused = true;
+        if (Rejections.reason(nack) != null) {
+            connection.resumeAt = batch.get(0).clientSequenceNumber();
+            nack = Rejections.resumable(nack, document.sequencer().minimumSequenceNumber(), 0);
+        }
         return List.of(new Ticket.Refused(nack));
     }
 

@@ -21,6 +21,8 @@ final class LoopbackConnection implements DeltaConnection {
     BatchAssembler held;
     /** Whether a batch was refused, after which nothing of this connection is sequenced. */
     boolean refused;
+    /** The client sequence number with which a rejected batch began, or 0. A message that has it ends {@link #refused}. */
+    int resumeAt;
     private final String documentId;
     private final ConnectionRequest request;
     private boolean open = true;

@@ -28,7 +28,11 @@ final class RejectingFront {
     static final String REASON = "Not allowed";
 
     Predicate<String> forbidden = text -> text.contains("forbidden");
+    /** Whether a connection can resume after a rejection, which released services do not permit. */
+    boolean resumes = true;
     int rejections;
+    /** The number of batches that clients have sent. */
+    int received;
     private final Rig rig;
     private final List<Runnable> disconnections = new ArrayList<>();
     private boolean locked;
@@ -62,19 +66,26 @@ final class RejectingFront {
                 proxy(DeltaListener.class, (method, args) -> reads && args[0] instanceof Connected connected
                         ? method.invoke(listener, with(connected, WriteScopes.locked(connected.claims(), List.of())))
                         : method.invoke(listener, args)));
-        boolean[] refused = {false};
+        int[] refusedAt = {0};
         return proxy(DeltaConnection.class, (method, args) -> {
             if (!method.getName().equals("submit")) {
                 return method.invoke(connection, args);
             }
             DocumentMessage first = (DocumentMessage) ((List<?>) args[0]).get(0);
-            if (!refused[0] && (first.type() != MessageType.OP || !forbidden.test(args[0].toString()))) {
+            received += first.type() == MessageType.OP ? 1 : 0;
+            boolean refused = refusedAt[0] > 0 && !(resumes && first.clientSequenceNumber() == refusedAt[0]);
+            if (refused && resumes) {
+                return null;
+            }
+            if (!refused && (first.type() != MessageType.OP || !forbidden.test(args[0].toString()))) {
+                refusedAt[0] = 0;
                 return method.invoke(connection, args);
             }
-            rejections += refused[0] ? 0 : 1;
-            Nack nack = refused[0] ? Nack.badRequest("Gap detected in incoming op", 0, first)
-                    : Rejections.rejected(REASON, first.clientSequenceNumber());
-            refused[0] = true;
+            rejections += refused ? 0 : 1;
+            Nack rejection = Rejections.rejected(REASON, first.clientSequenceNumber());
+            Nack nack = refused ? Nack.badRequest("Gap detected in incoming op", 0, first)
+                    : resumes ? Rejections.resumable(rejection, 0, 0) : rejection;
+            refusedAt[0] = refused ? refusedAt[0] : first.clientSequenceNumber();
             rig.timers.schedule(1, () -> listener.nacked(List.of(nack)));
             return null;
         });

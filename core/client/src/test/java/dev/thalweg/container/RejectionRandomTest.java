@@ -140,6 +140,7 @@ class RejectionRandomTest {
         Run(int seed, Mode mode) {
             chance = new LoopbackIds(seed);
             this.mode = mode;
+            front.resumes = seed % 4 != 1;
             rig.options = ContainerOptions.DEFAULT.withBackoff(50, 2_000).withNoop(500, 5);
             if (mode == Mode.RULE) {
                 rig.service.rule(EditRule.of(DocumentType.of(MarkedEdit.SCHEMA), id -> true, this::check));

@@ -138,6 +138,13 @@ final class Admission {
         return Objects.requireNonNull(decision.nack(number));
     }
 
+    /** Returns the seconds for which edits of a member's user are deferred because of what earlier refusals have cost. */
+    double delay(Member member) {
+        long wait = waitNanos(Credential.user(member.client().user()));
+        // A client's timer may be a millisecond early.
+        return wait == 0 ? 0 : (TimeUnit.NANOSECONDS.toMillis(wait) + 2) / 1000.0;
+    }
+
     /** Takes the round from a check that is late, and returns that call, or else null. Called on any thread. */
     synchronized @Nullable Late giveUp() {
         Call call = running;
@@ -230,12 +237,16 @@ final class Admission {
                 return new Decision.Defer("Earlier edits of this user are still being checked", RETRY_SECONDS);
             }
         }
-        Long paidAt = debts.isEmpty() ? null : debts.get(user);
-        long wait = paidAt == null ? 0 : paidAt - System.nanoTime() - MINUTE;
+        long wait = waitNanos(user);
         return wait <= 0 ? null
                 : new Decision.Defer("Refused edits of this user have taken more than the limit of "
                         + context.replicas().limits().get(Limit.REFUSAL_TIME) + " ms per minute",
                         Math.ceil(wait / 1e9));
+    }
+
+    private long waitNanos(String user) {
+        Long paidAt = debts.isEmpty() ? null : debts.get(user);
+        return paidAt == null ? 0 : Math.max(0, paidAt - System.nanoTime() - MINUTE);
     }
 
     private void charge(String user, long nanos) {

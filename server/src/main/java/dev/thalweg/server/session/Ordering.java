@@ -10,6 +10,7 @@ import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
 import dev.thalweg.server.Limit;
@@ -126,6 +127,8 @@ final class Ordering {
         final IncompleteBatch incomplete;
         /* Set when a batch was refused. The client knows that this holds for all later messages, too. */
         boolean ignored;
+        /* The client sequence number with which a rejected batch began, or 0. A message that has it ends `ignored`. */
+        int resumeAt;
 
         Sender(Member member, TokenClaims claims, IncompleteBatch incomplete) {
             this.member = member;
@@ -394,6 +397,10 @@ final class Ordering {
                         Nack.badRequest("Nonexistent client", sequencer.minimumSequenceNumber(), message)));
                 return;
             }
+            if (sender.resumeAt > 0 && message.clientSequenceNumber() == sender.resumeAt) {
+                sender.ignored = false;
+                sender.resumeAt = 0;
+            }
             if (sender.ignored) {
                 return;
             }
@@ -455,6 +462,7 @@ final class Ordering {
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
             if (!(decision instanceof Decision.Accept)) {
                 undo.run();
+                sender.resumeAt = decision instanceof Decision.Reject ? batch.getFirst().clientSequenceNumber() : 0;
                 refuse(round, sender, decision, number);
                 return false;
             }
@@ -473,7 +481,9 @@ final class Ordering {
     private void refuse(Round round, Sender sender, Decision decision, int clientSequenceNumber) {
         sender.ignored = true;
         sender.incomplete.drop();
-        round.refusals.add(new Refusal(sender.member, admission.refuse(decision, clientSequenceNumber)));
+        Nack nack = admission.refuse(decision, clientSequenceNumber);
+        round.refusals.add(new Refusal(sender.member, sender.resumeAt == 0 ? nack
+                : Rejections.resumable(nack, sequencer.minimumSequenceNumber(), admission.delay(sender.member))));
         // The nack does not wait until a later step has loaded the replica again.
         round.ended = true;
     }

@@ -36,6 +36,23 @@ public final class Rejections {
     }
 
     /**
+     * Returns a rejection after which the connection can resume: the service ignores its messages until one has the
+     * client sequence number with which the rejected batch began.
+     *
+     * @param minimum the minimum sequence number
+     * @param seconds the delay before which the next batch would be deferred
+     */
+    public static Nack resumable(Nack rejection, int minimum, double seconds) {
+        return new Nack(minimum, rejection.code(), rejection.type(), rejection.message(), seconds,
+                rejection.operation());
+    }
+
+    /** Returns whether a rejection was made by {@link #resumable}. */
+    public static boolean isResumable(Nack rejection) {
+        return rejection.sequenceNumber() >= 0;
+    }
+
+    /**
      * Accepts a batch neither now nor later on this connection. Its author keeps it, and sends it again on a new
      * connection, as often as necessary.
      *
