@@ -11,6 +11,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
@@ -20,6 +21,7 @@ import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.session.internal.RuleCheck;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,6 +113,30 @@ class DocumentSizeTest {
             join(service.client.saved(container).exceptionally(failure -> null));
         }
         assertThat(join(rejected)).endsWith("with recently deleted content, the limit is " + LIMIT * 3 / 2);
+    }
+
+    @Test
+    void aTreeCountsByItsNodesAlthoughItsOperationsAreCompact() {
+        record Series(List<Integer> values) {}
+        record Gauge(List<Series> days) {}
+        var type = DocumentType.of(parts -> {
+            var unused = parts.object("map", SharedMap.TYPE);
+            return parts.tree("gauge", TreeTypes.of("weather", Gauge.class));
+        });
+        var document = join(service.client.open("gauge", type, tree -> tree.initialize(new Gauge(List.of()))));
+        CompletableFuture<String> rejected = new CompletableFuture<>();
+        document.onRejectedEdit(edit -> rejected.complete(edit.reason()));
+        Series day = new Series(IntStream.range(0, 1000).boxed().toList());
+        for (int i = 0; i < 8; i++) {
+            assertThat(rejected).isNotDone();
+            document.edit(tree -> tree.root().array("days", Series.class).add(day));
+            join(document.synced().exceptionally(failure -> null));
+        }
+        assertThat(join(rejected)).endsWith("the limit is " + LIMIT);
+        document.edit(tree -> tree.root().array("days", Series.class).remove(0));
+        document.edit(tree -> tree.root().array("days", Series.class).add(day));
+        join(document.synced());
+        assertThat(service.rejections).hasSize(1);
     }
 
     @Test

@@ -9,31 +9,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The size of a container that is the service's replica. All sizes are {@linkplain MemoryEstimate estimates} in bytes. */
 /*
- * A channel has two sizes. Its summary is what a replica must load, and includes recent edits with what they have removed.
- * Its content is what users see, so only that tells whether an edit makes it smaller. The limit applies to the live size:
- * the smaller of the two, of the channels that something refers to. The rest disappears by itself, but until then it needs
- * memory, so all summaries together may take only half as much again.
+ * A channel has two sizes. Its content is what users see, so only that tells whether an edit makes it smaller. Its summary
+ * also has recent edits with what they have removed. The limit applies to the content of the channels that something refers
+ * to. The rest disappears by itself, but until then it needs memory, so the total may be only half as much again.
  */
 final class ContainerSize implements ReplicaSize {
     /* Operations of this fraction of the limit pass between two measurements. Otherwise each keystroke could cause one. */
     private static final int TOLERANCE = 64;
+    /* An operation can add this multiple of its own estimate to the content, because formats such as the tree's are compact. */
+    private static final int EXPANSION = 4;
 
     /** The sizes of a channel after the message that has changed it last. */
-    private static final class Sizes {
-        final int changedAt;
-        final long summary;
-        /* Negative until it is needed. */
-        long content = -1;
-
-        Sizes(int changedAt, long summary) {
-            this.changedAt = changedAt;
-            this.summary = summary;
-        }
-    }
+    private record Sizes(int changedAt, long content, long total) {}
 
     private final ContainerReplica replica;
     private final Container container;
@@ -46,7 +36,7 @@ final class ContainerSize implements ReplicaSize {
         this.replica = replica;
         this.limit = limit;
         container = replica.container;
-        due = limit;
+        due = limit / EXPANSION;
     }
 
     @Override
@@ -56,11 +46,11 @@ final class ContainerSize implements ReplicaSize {
         long total = 0;
         for (Channel channel : container.stores.channels()) {
             Sizes sizes = channels.get(channel);
-            if (sizes == null || sizes.changedAt != channel.changedAt()) {
-                sizes = new Sizes(channel.changedAt(), summary(channel));
+            if (sizes == null || sizes.changedAt() != channel.changedAt()) {
+                sizes = measure(channel);
             }
             current.put(channel, sizes);
-            total += sizes.summary;
+            total += sizes.total();
         }
         channels = current;
         replica.bytes = total;
@@ -74,18 +64,18 @@ final class ContainerSize implements ReplicaSize {
 
     @Override
     public Supplier<Decision> before(Replica.Batch batch) {
-        if (measure() + batch.bytes() <= limit) {
+        if (measure() + EXPANSION * batch.bytes() <= limit) {
             postpone();
             return () -> Decision.ACCEPT;
         }
-        long before = content();
+        long before = content(Set.of());
         return () -> after(before);
     }
 
     private Decision after(long contentBefore) {
         long total = measure();
-        boolean grown = content() > contentBefore;
-        long live = total <= limit ? total : live();
+        boolean grown = content(Set.of()) > contentBefore;
+        long live = total <= limit ? total : content(new References(container).unreachedChannels());
         long totalLimit = limit + limit / 2;
         if (live <= limit && total <= totalLimit) {
             postpone();
@@ -103,40 +93,23 @@ final class ContainerSize implements ReplicaSize {
     }
 
     private void postpone() {
-        due = Math.max(limit, replica.bytes + limit / TOLERANCE);
+        due = replica.bytes + Math.max((limit - replica.bytes) / EXPANSION, limit / TOLERANCE);
     }
 
-    private long content() {
+    private long content(Set<Channel> except) {
         long total = 0;
         for (Map.Entry<Channel, Sizes> entry : channels.entrySet()) {
-            Sizes sizes = entry.getValue();
-            if (sizes.content < 0) {
-                SharedObject<?, ?> object = readable(entry.getKey());
-                sizes.content = object == null ? sizes.summary : MemoryEstimate.ofContent(object);
-            }
-            total += sizes.content;
+            total += except.contains(entry.getKey()) ? 0 : entry.getValue().content();
         }
         return total;
     }
 
-    /* Requires that the content has been measured. */
-    private long live() {
-        Set<Channel> dead = new References(container).unreachedChannels();
-        long total = 0;
-        for (Map.Entry<Channel, Sizes> entry : channels.entrySet()) {
-            total += dead.contains(entry.getKey()) ? 0 : Math.min(entry.getValue().summary, entry.getValue().content);
-        }
-        return total;
-    }
-
-    private long summary(Channel channel) {
-        SharedObject<?, ?> object = readable(channel);
-        return object != null && ChannelDriver.prepareSummary(object, container.minimumSequenceNumber()) != null
-                ? MemoryEstimate.ofContent(object)
+    private Sizes measure(Channel channel) {
+        SharedObject<?, ?> object = channel.quarantine() == null ? channel.object() : null;
+        long summary = object != null && ChannelDriver.prepareSummary(object, container.minimumSequenceNumber()) != null
+                ? 0
                 : MemoryEstimate.of(SummaryWriter.changed(channel));
-    }
-
-    private static @Nullable SharedObject<?, ?> readable(Channel channel) {
-        return channel.quarantine() == null ? channel.object() : null;
+        long content = object == null ? summary : MemoryEstimate.ofContent(object);
+        return new Sizes(channel.changedAt(), content, Math.max(content, summary));
     }
 }

@@ -10,7 +10,7 @@ public interface ReplicaSize {
     /** Corrects {@link Replica#bytes}, which also counts what later operations have overwritten, and returns it. */
     long measure();
 
-    /** Returns whether the document may exceed the limit with a batch. It measures nothing. */
+    /** Returns whether so much has been added with a batch that the document must be measured again. */
     boolean mayExceed(Replica.Batch batch);
 
     /**
