@@ -282,7 +282,7 @@ export interface HistoryPage {
     readonly oldest: number;
 }
 
-/** Edits that followed each other without a long pause, or only a named version. */
+/** Edits that followed each other without a long pause, only a named version, or at the point 0 the creation. */
 export interface EditingPeriod {
     /** The point after the last edit. */
     readonly sequenceNumber: number;
@@ -408,6 +408,12 @@ export class ThalwegClient {
     documents(options?: DocumentsOptions): Promise<DocumentPage>;
     /** Lists a page of the editing periods of a service document, with their users and times. */
     history(id: string, options?: HistoryOptions): Promise<HistoryPage>;
+    /**
+     * Returns the last point that a document had reached at a time of the service's clock.
+     *
+     * The promise rejects with status 400 if the document did not exist yet, and with 410 if that history has been deleted.
+     */
+    pointAt(id: string, time: Date, options?: WaitOptions): Promise<number>;
     /** Lists the edits that lead from one point to a later one, the oldest first. */
     changes(id: string, from: number, to: number, options?: WaitOptions): Promise<StoredEdit[]>;
     /**

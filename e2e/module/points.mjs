@@ -27,7 +27,11 @@ async function edit(client) {
     }
     await plan.close();
     const { periods, next, oldest } = await client.history(id, { limit: 5 });
-    assert.deepEqual([periods.length, periods[0].users[0].name, next, oldest], [1, "Ada", undefined, 0]);
+    assert.deepEqual([periods.length, periods[0].users[0].name, next, oldest], [2, "Ada", undefined, 0]);
+    assert.deepEqual([periods[1].sequenceNumber, periods[1].users], [0, periods[0].users]);
+    assert.deepEqual(await read(client, await client.pointAt(id, periods[0].time), "start"), { time: 2 });
+    await assert.rejects(client.pointAt(id, new Date(0)), { status: 400 });
+    await assert.rejects(client.pointAt(id, new Date(NaN)), { status: 400 });
     assert.ok(periods[0].time instanceof Date && periods[0].start <= periods[0].time);
     assert.deepEqual(await read(client, periods[0].sequenceNumber, "start"), { time: 2 });
     assert.equal(await read(client, periods[0].from, "start"), undefined);

@@ -33,7 +33,8 @@ export function HistoryDialog({ doc, readOnly, onClose }: Props) {
     if (end && end.next === undefined) points.set(end.oldest, { sequenceNumber: end.oldest, label: "The earliest state" });
     for (const period of periods) {
         const users = period.users.map(({ name }) => name).join(", ");
-        points.set(period.sequenceNumber, { ...period, label: `${period.restore ? "Restored" : "Edited"} by ${users}` });
+        const action = period.restore ? "Restored" : period.sequenceNumber === 0 ? "Created" : "Edited";
+        points.set(period.sequenceNumber, { ...period, label: `${action} by ${users}` });
     }
     for (const version of named) points.set(version.sequenceNumber, { ...points.get(version.sequenceNumber), ...version, label: version.name });
     const sorted = [...points.values()].toSorted((one, other) => other.sequenceNumber - one.sequenceNumber);
@@ -72,6 +73,7 @@ function Version({ doc, point: { sequenceNumber, from }, readOnly, onClose }: Pr
             changes.map(describe).filter(Boolean).map((action) => `${user.name} ${action}`)))]), setError);
     }, [client, doc, from, sequenceNumber]);
     async function restore() {
+        if (!confirm("Restore this version for everybody? Later changes of the cards and columns are taken back.")) return;
         await sent(doc);
         // Comments and limits stay as they are.
         const { omitted } = await client.restore(doc.id!, sequenceNumber, { parts: ["board"] });

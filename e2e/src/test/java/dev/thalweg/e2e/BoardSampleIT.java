@@ -29,6 +29,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -290,6 +291,16 @@ class BoardSampleIT {
         assertThat(editor.locator(".preview")).containsText("Mention offline editing. Thank the testers");
         assertThat(editor.getByRole(AriaRole.LISTITEM).first()).isVisible();
         check(editor, "history");
+        assertThat(editor.getByLabel("Versions")).containsText("Created by ");
+        List<String> questions = new ArrayList<>();
+        editor.onceDialog(question -> {
+            questions.add(question.message());
+            question.dismiss();
+        });
+        button(editor, "Restore this version").click();
+        editor.waitForCondition(() -> !questions.isEmpty());
+        assertCards(guest, "Later", "Celebrate");
+        editor.onceDialog(question -> question.accept());
         button(editor, "Restore this version").click();
         assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertCards(guest, "To do", NOTES, "Use a <dialog> for cards");
@@ -325,6 +336,7 @@ class BoardSampleIT {
         button(editor, "Close").click();
         button(editor, "History").click();
         editor.getByText("The earliest state").click();
+        editor.onceDialog(question -> question.accept());
         button(editor, "Restore this version").click();
         assertThat(editor.locator(".card")).hasCount(0);
         assertThat(editor.getByRole(AriaRole.ALERT)).hasCount(0);

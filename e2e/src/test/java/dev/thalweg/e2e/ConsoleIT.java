@@ -314,7 +314,7 @@ class ConsoleIT {
         }
         Page page = console("documents/tinylicious/told/history");
         Locator periods = page.locator(".log li");
-        assertThat(periods.locator("span")).hasText(new String[] {MARKUP, "<i>DraftBen"});
+        assertThat(periods.locator("span")).hasText(new String[] {MARKUP, "<i>DraftBen", "created by Ben"});
         Locator changes = page.getByRole(AriaRole.TABLE, new Page.GetByRoleOptions().setName("Changes"))
                 .locator("tbody tr");
         periods.first().click();
@@ -322,7 +322,7 @@ class ConsoleIT {
         assertThat(changes.first()).containsText(MARKUP);
         click(page, "More changes");
         assertThat(changes).hasCount(201);
-        periods.last().click();
+        periods.nth(1).click();
         assertThat(changes.locator("ins")).hasText(new String[] {"<b>low water"});
         assertThat(changes).containsText("notes at 0");
         assertThat(changes).containsText("Ben");

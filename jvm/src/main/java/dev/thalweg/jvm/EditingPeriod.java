@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Edits of a document that followed each other without a long pause. A named version without such edits before it is a
- * period without users, whose points are equal.
+ * period without users, whose points are equal. The creation of the document is a period at the point 0, with its creator.
  *
  * @param sequenceNumber the point after its last edit
  * @param time           that of its last edit

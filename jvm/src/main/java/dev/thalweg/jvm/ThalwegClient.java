@@ -24,6 +24,7 @@ import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -414,8 +415,20 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     /**
+     * Returns the last point that a document had reached at a time of the service's clock.
+     *
+     * @return fails with the code 400 if the document did not exist yet, and with 410 if that history has been deleted
+     */
+    public CompletableFuture<Integer> pointAt(String id, Instant time) {
+        return documents.history(HistoryRequest.POINT, id,
+                JsonObject.builder().put("time", (double) time.toEpochMilli()),
+                result -> HistoryJson.point(result, "sequenceNumber"));
+    }
+
+    /**
      * Lists the edits that lead from one point in the history of a document to a later one, the oldest first. A point is
-     * a sequence number, see {@link SharedDocument#sequenceNumber} and {@link EditingPeriod}.
+     * a sequence number, see {@link SharedDocument#sequenceNumber} and {@link EditingPeriod}. If the operations after a
+     * named version have been deleted, one edit by a user with an empty id has their net effect.
      *
      * @return fails like {@link #openAt}
      */

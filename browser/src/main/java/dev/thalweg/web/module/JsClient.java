@@ -264,6 +264,15 @@ public final class JsClient {
                 members("before", Js.member(options, "before"), "limit", Js.member(options, "limit")));
     }
 
+    /** Finds the last point that a document had reached at a time. */
+    @JSExport
+    public JSPromise<Object> pointAt(JSObject id, JSObject time, JSObject options) {
+        return request(HistoryRequest.POINT, id, options, members("time", millis(time), "name", Js.undefined()));
+    }
+
+    @JSBody(params = "time", script = "return +time;")
+    private static native JSObject millis(JSObject time);
+
     /** Lists the edits between two points. */
     @JSExport
     public JSPromise<Object> changes(JSObject id, JSObject from, JSObject to, JSObject options) {
@@ -319,13 +328,14 @@ public final class JsClient {
             return members;""")
     private static native JSObject members(String name, JSObject value, String second, JSObject other);
 
-    /* Returns the list in a response that has nothing else, and makes dates of times. Values of changes stay as they are. */
+    /* Returns the list or the point in a response, and makes dates of times. Values of changes stay as they are. */
     @JSBody(params = "response", script = """
             function dates(item) {
               ['time', 'start'].forEach(function(name) { if (name in item) item[name] = new Date(item[name]); });
               (item.periods || item.versions || item.edits || []).forEach(dates);
             }
             dates(response);
+            if (response.summary) return response.sequenceNumber;
             return response.edits || response.versions || (Object.keys(response).length ? response : undefined);""")
     private static native JSObject result(JSObject response);
 

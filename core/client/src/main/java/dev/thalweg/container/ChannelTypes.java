@@ -1,10 +1,12 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.AttachmentScan;
+import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IdCompressor;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -67,6 +69,11 @@ public final class ChannelTypes {
      */
     public Replica replica(Replica.Source source) throws ProtocolException {
         return new ContainerReplica(source, this);
+    }
+
+    /** Loads a document that can be edited without a service. Not API. */
+    public Draft draft(String documentId, StoredSummary summary) throws ProtocolException {
+        return new ContainerDraft(documentId, summary, this);
     }
 
     private static Map<String, ChannelType<?>> byUrl(ChannelType<?>... types) {

@@ -19,6 +19,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
@@ -164,6 +165,11 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
     @Override
     public List<SequencedMessage> joins(int after, int last) {
         return messages(after, last);
+    }
+
+    @Override
+    public GitCommit commit(String id) throws ProtocolException {
+        return service.store.commit(id);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.thalweg.loopback;
 
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.Replaying;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
@@ -309,7 +310,8 @@ public final class LoopbackService implements ServiceFactory {
             return;
         }
         try {
-            Scribe scribe = Scribe.create(store, documentId, summary, ProtocolState.initial(), timers.now());
+            Scribe scribe = Scribe.create(store, documentId, summary, ProtocolState.initial(), timers.now(),
+                    Authors.creator(user));
             documents.put(documentId, new LoopbackDocument(this, documentId, store, scribe));
             outcome.succeeded(documentId);
         } catch (ProtocolException refused) {

@@ -5,6 +5,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Creator;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -77,11 +78,17 @@ public final class Scribe {
      */
     public static Scribe create(SummaryStore store, String documentId, SummaryNode.Tree content, ProtocolState values,
             double time) throws ProtocolException {
+        return create(store, documentId, content, values, time, null);
+    }
+
+    /** Does the same, and stores who has created the document if that is known. Not API. */
+    public static Scribe create(SummaryStore store, String documentId, SummaryNode.Tree content, ProtocolState values,
+            double time, @Nullable Creator creator) throws ProtocolException {
         if (store.objects().ref(documentId) != null) {
             throw new IllegalArgumentException("document " + documentId + " exists");
         }
         String tree = withProtocol(store, store.write(content, null), values);
-        GitCommit commit = commit(tree, List.of(), time, "New document");
+        GitCommit commit = commit(tree, List.of(), time, creator == null ? "New document" : creator.message());
         store.objects().put(commit);
         store.objects().setRef(documentId, commit.id());
         return new Scribe(store, documentId, commit.id(), true, values);

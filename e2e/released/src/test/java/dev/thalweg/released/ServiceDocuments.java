@@ -99,8 +99,11 @@ final class ServiceDocuments {
         assertThat(page.next()).isNull();
         for (EditingPeriod period : page.periods()) {
             assertThat(period.users()).isNotEmpty().noneMatch(user -> user.id().isEmpty());
-            assertThat(client.changes(id, period.from(), period.sequenceNumber()).get(LIMIT_SECONDS, TimeUnit.SECONDS))
-                    .isNotEmpty().allMatch(edit -> period.users().contains(edit.user()));
+            // The creation, at the point 0, has no edits.
+            if (period.sequenceNumber() > 0) {
+                assertThat(client.changes(id, period.from(), period.sequenceNumber()).get(LIMIT_SECONDS,
+                        TimeUnit.SECONDS)).isNotEmpty().allMatch(edit -> period.users().contains(edit.user()));
+            }
             try (SharedDocument<Container> earlier = client
                     .openAt(id, period.from(), DocumentType.of(ContainerSchema.builder().build()))
                     .get(LIMIT_SECONDS, TimeUnit.SECONDS)) {

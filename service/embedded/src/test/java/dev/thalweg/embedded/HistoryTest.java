@@ -53,7 +53,10 @@ class HistoryTest {
             assertThat(page.next()).isNull();
             assertThat(page.oldest()).isZero();
             assertThat(page.periods()).flatExtracting(EditingPeriod::users).extracting(Author::id)
-                    .containsExactly("bob", "ada");
+                    .containsExactly("bob", "ada", "ada");
+            EditingPeriod creation = page.periods().getLast();
+            assertThat(List.of(creation.from(), creation.sequenceNumber())).containsOnly(0);
+            assertThat(creation.time()).isBetween(before, page.periods().getFirst().start());
             EditingPeriod last = page.periods().getFirst();
             assertThat(last.time()).isAfter(before).isAfterOrEqualTo(last.start());
             assertThat(get(reader.changes("plan", 0, last.sequenceNumber())))
@@ -69,6 +72,8 @@ class HistoryTest {
             try (SharedDocument<SharedMap> first = get(reader.openAt("plan", 0, ROOT))) {
                 assertThat(first.<Integer>read(SharedMap::size)).isZero();
             }
+            assertThat(get(reader.pointAt("plan", last.time()))).isGreaterThanOrEqualTo(last.sequenceNumber());
+            assertFails(reader.pointAt("plan", before), 400, "did not exist at the time " + before.toEpochMilli());
             assertFails(reader.openAt("plan", 1000, ROOT), 400, "There is no point 1000. The latest one is");
             assertFails(reader.openAt("plan", -1, ROOT), 400, "-1");
             assertFails(reader.changes("plan", 2, 1), 400, "were 2 and 1");

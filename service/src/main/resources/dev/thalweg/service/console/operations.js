@@ -143,7 +143,7 @@ export async function historyTab(at, address) {
       },
     }, h("b", null, `#${sequenceNumber}`),
     h("span", null, versions.map(({ name, user }) => h("strong", { title: `Saved by ${userName(user)}` }, name)),
-      `${restore ? "restored by " : ""}${users.map(userName).join(", ")}`), h("small", null, dateText(then)));
+      `${restore ? "restored by " : sequenceNumber === 0 && users.length > 0 ? "created by " : ""}${users.map(userName).join(", ")}`), h("small", null, dateText(then)));
     return h("li", { "data-sequence-number": sequenceNumber }, button);
   }
 

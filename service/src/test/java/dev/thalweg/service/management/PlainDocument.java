@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param values by part and path: entries, subdirectories, the cell, the counter, the tree, and properties of intervals
  * @param size   the number of columns, as its only element
  */
-record PlainDocument(Map<List<String>, JsonValue> values, List<JsonValue> text, List<List<@Nullable JsonValue>> grid,
+public record PlainDocument(Map<List<String>, JsonValue> values, List<JsonValue> text, List<List<@Nullable JsonValue>> grid,
         List<Integer> size) {
-    static PlainDocument of(Container container) {
+    public static PlainDocument of(Container container) {
         PlainDocument plain = new PlainDocument(new HashMap<>(), new ArrayList<>(), new ArrayList<>(),
                 new ArrayList<>());
         container.object("map", SharedMap.TYPE).forEach((key, value) -> plain.values.put(List.of("map", key), value));
@@ -76,13 +76,13 @@ record PlainDocument(Map<List<String>, JsonValue> values, List<JsonValue> text, 
         });
     }
 
-    PlainDocument copy() {
+    public PlainDocument copy() {
         List<List<@Nullable JsonValue>> rows = new ArrayList<>();
         grid.forEach(row -> rows.add(new ArrayList<>(row)));
         return new PlainDocument(new HashMap<>(values), new ArrayList<>(text), rows, new ArrayList<>(size));
     }
 
-    void apply(Change change) {
+    public void apply(Change change) {
         List<String> path = join(List.of(change.part()), change.path());
         if (change.kind() == Change.Kind.OTHER || change.part().isEmpty()) {
             return;

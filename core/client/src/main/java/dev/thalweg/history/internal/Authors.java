@@ -10,6 +10,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Creator;
 import dev.thalweg.storage.ProtocolState;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,6 +33,12 @@ public final class Authors {
     /** Returns the claim {@code user} of a token as the history shows it: only the id and the name, both as strings. */
     public static JsonObject user(JsonObject claim) {
         return JsonObject.builder().put("id", text(claim.get("id"))).put("name", text(claim.get("name"))).build();
+    }
+
+    /** Returns the creator of a document for the claim {@code user}, or null if that has neither an id nor a name. */
+    public static @Nullable Creator creator(JsonObject claim) {
+        JsonObject user = user(claim);
+        return user.equals(UNKNOWN.user()) ? null : new Creator(user);
     }
 
     private static String text(@Nullable JsonValue value) {

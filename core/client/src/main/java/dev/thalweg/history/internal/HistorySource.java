@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.ProtocolState;
 import java.util.List;
 
@@ -42,6 +43,9 @@ public interface HistorySource<X extends Exception> {
 
     /** Returns at least all joins in such a range. */
     List<SequencedMessage> joins(int after, int last) throws X, ProtocolException, HistoryException;
+
+    /** Returns the commit of a summary. */
+    GitCommit commit(String id) throws X, ProtocolException;
 
     /** Returns the quorum of a summary. */
     ProtocolState state(String commit) throws X, ProtocolException;

@@ -7,6 +7,8 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Creator;
+import dev.thalweg.storage.GitCommit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,9 @@ public final class Periods<X extends Exception> {
         }
         if (end <= oldest) {
             addVersions(0);
+            if (oldest == 0 && last >= 0) {
+                addCreation();
+            }
         }
         List<JsonValue> periods = new ArrayList<>();
         for (int i = 0; i < Math.min(limit, found.size()); i++) {
@@ -128,6 +133,15 @@ public final class Periods<X extends Exception> {
         }
     }
 
+    /* Documents of earlier releases do not know their creator. */
+    private void addCreation() throws X, ProtocolException, HistoryException {
+        GitCommit first = source.commit(source.base(0).commit());
+        Creator creator = Creator.of(first.message());
+        if (creator != null) {
+            (open != null && open.to == 0 ? open : add(0, first.seconds() * 1000)).users.add(creator.user());
+        }
+    }
+
     private Period add(int to, double time) {
         Period period = new Period(to, time);
         found.add(period);
@@ -141,10 +155,10 @@ public final class Periods<X extends Exception> {
     private static final class Period {
         final int to;
         final List<JsonObject> versions = new ArrayList<>();
+        final List<JsonValue> users = new ArrayList<>();
         /** The lowest sequence number that belongs to it. */
         int lowest;
 
-        private final List<JsonValue> users = new ArrayList<>();
         private double end;
         private @Nullable Edit first;
 

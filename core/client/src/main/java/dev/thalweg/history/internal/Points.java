@@ -13,10 +13,46 @@ public final class Points {
 
     private Points() {}
 
-    /** Answers the request for the summary of a point. */
+    /** Answers the request for a point and its summary, by sequence number or by time. */
     public static <X extends Exception> JsonObject answer(HistorySource<X> source, JsonObject arguments)
             throws X, ProtocolException, HistoryException {
-        return JsonObject.of("summary", JsonValue.of(base(source, read(source, arguments, "sequenceNumber")).commit()));
+        int point = arguments.has("time") ? at(source, arguments.number("time"))
+                : read(source, arguments, "sequenceNumber");
+        return JsonObject.builder().put("summary", base(source, point).commit()).put("sequenceNumber", point).build();
+    }
+
+    /* Returns the last point that the document had reached at a time, in milliseconds since 1970. */
+    private static <X extends Exception> int at(HistorySource<X> source, double time)
+            throws X, ProtocolException, HistoryException {
+        int oldest = source.oldest();
+        int low = oldest;
+        for (int high = source.head(); low < high;) {
+            int middle = (low + high + 1) >>> 1;
+            // Clients show whole milliseconds, and may ask for the time of an edit.
+            if (Math.floor(messages(source, middle - 1, middle).get(0).timestamp()) <= time) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        if (low == oldest && time < time(source, oldest)) {
+            String times = " at the time " + JsonValue.of(time).toJson() + ". The oldest available point is " + oldest
+                    + ", at " + JsonValue.of(time(source, oldest)).toJson();
+            throw oldest == 0 ? new HistoryException(400, "The document did not exist" + times)
+                    : new HistoryException(GONE, "The history has been deleted" + times);
+        }
+        return low;
+    }
+
+    /** Returns the time of a named version or of the oldest point, in milliseconds since 1970. */
+    static <X extends Exception> double time(HistorySource<X> source, int point)
+            throws X, ProtocolException, HistoryException {
+        for (JsonObject version : source.versions()) {
+            if (of(version) == point) {
+                return version.number("time");
+            }
+        }
+        return source.commit(source.base(point).commit()).seconds() * 1000;
     }
 
     /**

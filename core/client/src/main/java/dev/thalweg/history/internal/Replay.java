@@ -2,6 +2,7 @@ package dev.thalweg.history.internal;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
@@ -11,6 +12,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.restore.internal.Comparison;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Parent;
@@ -37,6 +39,9 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     /* A page of changes ends when it has reached one of these. */
     private static final int PAGE_MESSAGES = 20_000;
     private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
+    /* Says that an edit has done something that its other changes do not describe. */
+    private static final JsonObject UNDESCRIBED = JsonObject.builder().put("part", "").put("path", JsonArray.EMPTY)
+            .put("kind", "other").build();
     private static final Map<Change.Kind, String> KINDS = Map.of(Change.Kind.SET, "set", Change.Kind.INSERT, "insert",
             Change.Kind.REMOVE, "remove", Change.Kind.MOVE, "move", Change.Kind.FORMAT, "format",
             Change.Kind.INTERVAL, "interval", Change.Kind.SCHEMA, "schema");
@@ -98,7 +103,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
             return JsonObject.of("edits", JsonArray.EMPTY);
         }
         if (from < source.oldest()) {
-            throw Points.gone(source, from);
+            return compare(from, Math.min(to, source.oldest()), to);
         }
         Replica replica = replicaAt(from);
         try {
@@ -107,6 +112,28 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                     .putIfPresent("next", replica.sequenceNumber() < to ? JsonValue.of(replica.sequenceNumber()) : null)
                     .build();
         } catch (ProtocolException | Replica.TooLarge e) {
+            throw unreadable(e);
+        }
+    }
+
+    /* The operations after a named version have been deleted, so one edit without an author stands for them. */
+    private JsonObject compare(int from, int next, int to) throws X, ProtocolException, HistoryException {
+        Replica earlier = replicaAt(from);
+        Replica later = replicaAt(next);
+        try {
+            Comparison comparison = Comparison
+                    .of(types.draft(documentId, source.summary(Points.base(source, from).commit())), later);
+            BatchChanges batch = ChangeRecorder.apply(earlier, comparison.message());
+            requireUsable(earlier, comparison.message());
+            List<JsonValue> changes = new ArrayList<>(json(batch).values());
+            if (!comparison.complete() && !changes.contains(UNDESCRIBED)) {
+                changes.add(UNDESCRIBED);
+            }
+            JsonObject edit = JsonObject.builder().put("sequenceNumber", next).put("time", Points.time(source, next))
+                    .put("user", Authors.user(JsonObject.EMPTY)).put("changes", new JsonArray(changes)).build();
+            return JsonObject.builder().put("edits", changes.isEmpty() ? JsonArray.EMPTY : JsonArray.of(edit))
+                    .putIfPresent("next", next < to ? JsonValue.of(next) : null).build();
+        } catch (ProtocolException | Replica.TooLarge | EditTooLarge e) {
             throw unreadable(e);
         }
     }
@@ -152,8 +179,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                     .putIfPresent("before", change.before()).putIfPresent("after", change.after()).build());
         }
         if (batch.refusal() != null) {
-            // The edit has done something that the other changes do not describe.
-            changes.add(JsonObject.builder().put("part", "").put("path", JsonArray.EMPTY).put("kind", "other").build());
+            changes.add(UNDESCRIBED);
         }
         return new JsonArray(changes);
     }

@@ -3,6 +3,7 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Resolved;
+import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaParts;
 import dev.thalweg.dds.Handle;
@@ -30,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,8 @@ final class Structures {
     private final Container present;
     private final Lineage lineage;
     private final Copies copies;
+    /* Chooses the id of what is created next, if that is possible. */
+    private final Consumer<String> nextId;
     private final Set<String> restored = new LinkedHashSet<>();
     private final Set<SharedObject<?, ?>> parts;
     private final Map<SharedObject<?, ?>, Handle> handles = new HashMap<>();
@@ -52,11 +56,12 @@ final class Structures {
     private final ArrayDeque<Pair> due = new ArrayDeque<>();
     private final Set<String> omitted = new LinkedHashSet<>();
 
-    private Structures(Replica earlier, Container present, Lineage lineage) {
+    private Structures(Replica earlier, Container present, Lineage lineage, Consumer<String> nextId) {
         this.earlier = earlier.container();
         earlierParts = earlier.parts();
         this.present = present;
         this.lineage = lineage;
+        this.nextId = nextId;
         copies = new Copies(earlier, present);
         parts = new HashSet<>(this.earlier.initialObjects().values());
     }
@@ -68,8 +73,19 @@ final class Structures {
      * @return what was left out
      */
     static List<String> restore(Replica earlier, Container present, Lineage lineage, @Nullable List<String> chosen) {
-        Structures structures = new Structures(earlier, present, lineage);
+        Structures structures = new Structures(earlier, present, lineage, id -> {});
         structures.restore(chosen);
+        return List.copyOf(structures.omitted);
+    }
+
+    /**
+     * Gives a draft the content of all parts of another state, with the same handles.
+     *
+     * @return what was left out
+     */
+    static List<String> compare(Replica wanted, Draft draft) {
+        Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft::nextId);
+        structures.restore(List.copyOf(names(wanted, draft.container())));
         return List.copyOf(structures.omitted);
     }
 
@@ -180,10 +196,11 @@ final class Structures {
                 yield missing(handle) ? null : handle;
             }
             case Resolved.Attachment ignored -> {
-                if (missing(handle)) {
+                boolean lost = missing(handle) && !lineage.comparesOnly();
+                if (lost) {
                     omitted.add(part + ": the attachment " + handle.path() + ", which has been deleted");
                 }
-                yield missing(handle) ? null : handle;
+                yield lost ? null : handle;
             }
             case Resolved.Missing ignored -> handle;
         };
@@ -211,6 +228,7 @@ final class Structures {
                 store(part, storeId);
             } else {
                 Handle copy = copies.of(own);
+                nextId.accept(object.id());
                 add(part, object, copy != null ? copy : present.handle(present.create(object.type())));
             }
         }
@@ -240,6 +258,7 @@ final class Structures {
             }
         }
         Handle copy = copies.of(new Handle("/" + id));
+        nextId.accept(id);
         Handle created = copy != null ? copy : present.addStore(store.packagePath(), channels.build());
         stores.put(id, created);
         objects.forEach(object -> add(part, object, new Handle(created.path() + "/" + object.id())));
@@ -268,7 +287,9 @@ final class Structures {
         }
 
         void restore() {
-            copies.search(then, now);
+            if (!lineage.comparesOnly()) {
+                copies.search(then, now);
+            }
             Lineage known = unrelated ? Lineage.empty() : lineage;
             String reason = Lineage.isNeeded(now) ? known.unknownBecause() : null;
             JsonValue before = reason == null ? null : now.snapshot();
@@ -292,8 +313,7 @@ final class Structures {
                 case SharedString string ->
                         StringRestore.apply((SharedString) then, string, known, this, this::isAnchors);
                 case SharedMatrix matrix -> MatrixRestore.apply((SharedMatrix) then, matrix, known, this);
-                case SharedTree tree ->
-                        TreeRestore.apply((SharedTree) then, tree, known.nodes((SharedTree) then, tree), this);
+                case SharedTree tree -> TreeRestore.apply((SharedTree) then, tree, known, this);
                 default -> leave();
             }
         }

@@ -34,12 +34,12 @@ final class TreeRestore {
         this.match = match;
     }
 
-    /**
-     * Makes the edits, or none if the content does not fit the present schema.
-     *
-     * @param known see {@link Lineage#nodes}
-     */
-    static void apply(SharedTree earlier, SharedTree tree, @Nullable Map<TreeNode, TreeNode> known, Place place) {
+    /** Makes the edits, or none if the content does not fit the present schema. */
+    static void apply(SharedTree earlier, SharedTree tree, Lineage lineage, Place place) {
+        if (lineage.comparesOnly() && tree.initialized() && !tree.schema().equals(earlier.schema())) {
+            // The state to reach is the later one then.
+            tree.upgradeSchema(earlier.schema());
+        }
         TreeNode root = earlier.root();
         if (root == null && tree.root() == null) {
             if (earlier.initialized() && !tree.initialized()) {
@@ -52,7 +52,8 @@ final class TreeRestore {
                 place.omit("the tree, which had no content and whose schema now requires some");
             }
         } else {
-            new TreeRestore(new TreeMatch(root, tree, known, place)).restore(root, tree, place);
+            new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree), place))
+                    .restore(root, tree, place);
         }
     }
 

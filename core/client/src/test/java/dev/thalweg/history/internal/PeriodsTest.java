@@ -13,6 +13,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.Loaded;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -135,6 +136,41 @@ class PeriodsTest {
         }
         JsonObject first = (JsonObject) request(HistoryRequest.PERIODS, JsonObject.builder()).array("periods").get(5);
         assertThat(first.number("time") - first.number("start")).isEqualTo(Periods.PAUSE_MILLIS - 1);
+    }
+
+    @Test
+    void theCreationIsTheLastOne() throws Exception {
+        JsonObject creator = JsonObject.of("id", JsonValue.of("<cy>\n"), "name", JsonValue.of("Cy"));
+        service.advance(3000);
+        Container other = Container.create(new ContainerServices(service.link(creator), timers, ids, TYPES), SCHEMA);
+        this.<String>await(outcome -> other.attach("other", outcome));
+        service.advance(3000);
+        vote(other, 1);
+        DocumentVersions versions = new DocumentVersions(services("reader", null), "other");
+        JsonObject first = await(
+                outcome -> versions.request(HistoryRequest.PERIODS, JsonObject.of("limit", JsonValue.of(1)), outcome));
+        JsonValue next = first.require("next");
+        JsonObject last = await(
+                outcome -> versions.request(HistoryRequest.PERIODS, JsonObject.of("before", next), outcome));
+        assertThat(last.has("next")).isFalse();
+        assertThat(last.array("periods").values()).singleElement().isInstanceOfSatisfying(JsonObject.class, period -> {
+            assertThat(period.get("users")).isEqualTo(JsonArray.of(creator));
+            assertThat(period.get("sequenceNumber")).isEqualTo(JsonValue.of(0));
+            assertThat(period.get("time")).isEqualTo(JsonValue.of(3000));
+        });
+    }
+
+    @Test
+    void aTimeLeadsToTheLastPointUntilThen() throws Exception {
+        double start = timers.now();
+        for (int i = 0; i < 7; i++) {
+            service.advance(1000);
+            vote(ada, 2);
+        }
+        for (int millis : new int[] {0, 999, 1000, 3500, 6999, 7000, 100_000}) {
+            JsonObject point = request(HistoryRequest.POINT, JsonObject.builder().put("time", start + millis));
+            assertThat(votesAt((int) point.number("sequenceNumber"))).isEqualTo(2L * Math.min(7, millis / 1000));
+        }
     }
 
     @Test

@@ -144,7 +144,8 @@ public final class HistoryBenchmark implements Callable<Integer> {
     private void measure(ThalwegClient client, int last) {
         for (int round = 0; round < rounds; round++) {
             time(OPEN, () -> client.openExisting(ID, TEXT).join()).close();
-            var period = time(FIRST_PAGE, () -> client.history(ID).join()).periods().getLast();
+            var period = time(FIRST_PAGE, () -> client.history(ID).join()).periods().reversed().stream()
+                    .filter(each -> each.sequenceNumber() > 0).findFirst().orElseThrow();
             var unusedPage = time("page with a limit of 1,000 periods", () -> client.history(ID, null, 1000).join());
             var unusedEdits = time("changes of a period",
                     () -> client.changes(ID, period.from(), period.sequenceNumber()).join());

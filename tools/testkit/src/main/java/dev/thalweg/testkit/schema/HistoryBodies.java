@@ -22,7 +22,7 @@ final class HistoryBodies {
                     required("periods", ref("EditingPeriod").list(), "The latest first."),
                     optional("next", INTEGER, "Missing on the last page."),
                     required("oldest", INTEGER, "The point from which on all points are kept."))),
-            new Definition("EditingPeriod", "Edits without a long pause, or only a named version.", object(
+            new Definition("EditingPeriod", "Edits without a long pause, a named version, or the creation.", object(
                     required("sequenceNumber", INTEGER, "The point after the last edit."),
                     required("time", NUMBER, "That of the last edit, in milliseconds since 1970."),
                     required("from", INTEGER, "The point before the first edit."),
@@ -31,6 +31,8 @@ final class HistoryBodies {
                     optional("name", TEXT, "That of the first version."),
                     required("versions", ref("NamedVersion").list(), "Those with this sequence number."),
                     required("restore", BOOLEAN, "Whether it is the edit of a restore."))),
+            new Definition("HistoryPoint", "A point, and the summary from which it is loaded.", object(
+                    required("summary", TEXT, "The id of its commit."), required("sequenceNumber", INTEGER, ""))),
             new Definition("StoredEdits", "Edits between two points.", object(
                     required("edits", object(required("sequenceNumber", INTEGER, "The point after it."),
                             required("time", NUMBER, "Milliseconds since 1970."),

@@ -89,8 +89,9 @@ public final class Routes {
                         "Required: the later point."),
                 null, 200, ref("StoredEdits"));
         add("GET", "/point", "Returns the summary to which a client applies the messages up to a point.",
-                Map.of("sequenceNumber", "Required: the point."), null, 200,
-                JsonType.object(JsonType.required("summary", TEXT, "The id of its commit.")));
+                Map.of("sequenceNumber", "The point.", "time",
+                        "Instead of sequenceNumber: milliseconds since 1970, for the last point until then."),
+                null, 200, ref("HistoryPoint"));
         add("GET", "/versions", "Returns the named versions.", null, 200,
                 JsonType.object(JsonType.required("versions", ref("NamedVersion").list(), "The latest point first.")));
         post("/versions", "Gives a point a name. This needs the scope doc:write.", "NewVersion", 200, "NamedVersion");

@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.rules.internal.EditAuthor;
@@ -103,7 +104,8 @@ public final class DocumentStorage {
         double now = now();
         StagedObjects objects = new StagedObjects(store, key);
         SummaryStore summaries = new SummaryStore(objects);
-        Scribe scribe = Scribe.create(summaries, key.documentId(), summary, state, now);
+        Scribe scribe = Scribe.create(summaries, key.documentId(), summary, state, now,
+                Authors.creator(author.user()));
         if (rules != null && rules.applies(key)) {
             // It is read back, because storing can change it, for example by resolving references.
             StoredSummary first = new StoredSummary(scribe.latest(),

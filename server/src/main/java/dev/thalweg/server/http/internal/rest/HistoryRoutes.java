@@ -56,6 +56,13 @@ final class HistoryRoutes {
                 arguments.put(name, request.number(name, 0));
             }
         }
+        String time = request.query().getOrDefault("time", "");
+        if (!time.isEmpty()) {
+            if (!time.matches("-?[0-9]{1,16}")) {
+                throw new ProtocolException("time must be whole milliseconds since 1970, was '" + time + "'");
+            }
+            arguments.put("time", Double.parseDouble(time));
+        }
         return arguments.build();
     }
 }

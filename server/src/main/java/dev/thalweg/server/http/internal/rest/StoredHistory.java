@@ -14,6 +14,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryStore;
@@ -109,6 +110,11 @@ final class StoredHistory implements HistorySource<StoreException> {
             messages.add(message.read());
         }
         return messages;
+    }
+
+    @Override
+    public GitCommit commit(String id) throws ProtocolException {
+        return objects.commit(id);
     }
 
     @Override

@@ -1,0 +1,72 @@
+package dev.thalweg.container;
+
+import dev.thalweg.container.internal.Draft;
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Ids;
+import dev.thalweg.protocol.SequencedMessage;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A container whose operations are collected instead of sent. */
+final class ContainerDraft implements Draft, Ids {
+    /* It differs from that of replicas, which would take the edits of trees for their own. */
+    private static final String SESSION = "d7af7000-0000-4000-8000-000000000000";
+
+    private final Container container;
+    private int minimum;
+    private @Nullable String nextId;
+
+    ContainerDraft(String documentId, StoredSummary summary, ChannelTypes types) throws ProtocolException {
+        Unconnected surroundings = new Unconnected(documentId);
+        container = Loader.read(new ContainerServices(surroundings, surroundings, this, types,
+                ContainerOptions.DEFAULT, ContainerServices.WRITER), ContainerSchema.builder().build(), summary);
+        minimum = SummaryBase.protocol(summary).minimumSequenceNumber();
+        container.begin(surroundings, SummaryBase.of(summary), minimum, List.of(), null);
+        for (SequencedMessage message : SummaryBase.logTail(summary)) {
+            if (message.sequenceNumber() == container.sequenceNumber() + 1) {
+                container.deltas.receive(List.of(message));
+                minimum = message.minimumSequenceNumber();
+            }
+        }
+    }
+
+    @Override
+    public Container container() {
+        return container;
+    }
+
+    @Override
+    public void nextId(String id) {
+        nextId = id;
+    }
+
+    @Override
+    public String uuid() {
+        String id = nextId;
+        nextId = null;
+        return id == null ? SESSION : id;
+    }
+
+    @Override
+    public double fraction() {
+        return 0;
+    }
+
+    @Override
+    public SequencedMessage edit(Runnable edits, Container later) {
+        List<PendingOp> operations = new ArrayList<>(container.submissions.collect(edits));
+        later.stores.aliases().forEach((alias, id) -> {
+            if (!container.stores.aliases().containsKey(alias) && container.stores.all().containsKey(id)) {
+                operations.add(new PendingOp.Alias(container.stores, alias, id, Creation.envelope("alias",
+                        JsonObject.builder().put("internalId", id).put("alias", alias).build())));
+            }
+        });
+        OutboundMessage message = OutboundMessage.grouped(operations, null);
+        int point = container.sequenceNumber();
+        return new SequencedMessage("draft", point + 1, minimum, 1, point, message.type(), message.contents(),
+                message.metadata(), null, null, 0);
+    }
+}
