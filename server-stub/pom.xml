@@ -41,6 +41,12 @@
       <artifactId>thalweg-jvm</artifactId>
     </dependency>
     <dependency>
+      <!-- For the route that shows changes as HTML. -->
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-richtext</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

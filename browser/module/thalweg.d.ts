@@ -417,6 +417,12 @@ export class ThalwegClient {
     /** Lists the edits that lead from one point to a later one, the oldest first. */
     changes(id: string, from: number, to: number, options?: WaitOptions): Promise<StoredEdit[]>;
     /**
+     * Returns a rich text as HTML, with what was inserted, deleted and formatted between two points. All text is escaped.
+     *
+     * @param text the name of an initial object, or a handle
+     */
+    changesHtml(id: string, from: number, to: number, text: string | Handle, options?: WaitOptions): Promise<string>;
+    /**
      * Opens a document as it was at a point. It is read-only and has no connection.
      *
      * The promise rejects with status 410 and the oldest available point if this one has been deleted.

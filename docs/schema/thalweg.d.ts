@@ -1026,7 +1026,7 @@ export interface HistoryPage {
   oldest: number;
 }
 
-/** Edits without a long pause, or only a named version. */
+/** Edits without a long pause, a named version, or the creation. */
 export interface EditingPeriod {
   /** The point after the last edit. */
   sequenceNumber: number;
@@ -1044,6 +1044,13 @@ export interface EditingPeriod {
   versions: NamedVersion[];
   /** Whether it is the edit of a restore. */
   restore: boolean;
+}
+
+/** A point, and the summary from which it is loaded. */
+export interface HistoryPoint {
+  /** The id of its commit. */
+  summary: string;
+  sequenceNumber: number;
 }
 
 /** Edits between two points. */

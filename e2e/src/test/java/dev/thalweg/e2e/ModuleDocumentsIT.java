@@ -50,6 +50,7 @@ class ModuleDocumentsIT {
     @Test
     void documentsHaveAHistory() throws Exception {
         assertThat(run("points.mjs", "thalweg.js")).containsExactly("service", "memory");
+        assertThat(run("changes-html.mjs", "thalweg-full.js")).containsExactly("html");
     }
 
     @Test

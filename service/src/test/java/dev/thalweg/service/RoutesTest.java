@@ -3,6 +3,7 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
@@ -15,6 +16,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.http.internal.route.Permission;
 import dev.thalweg.testkit.schema.Mismatch;
 import dev.thalweg.testkit.schema.Route;
@@ -265,10 +267,14 @@ class RoutesTest {
             notes.edit(map -> map.set("soup", JsonValue.of(1)));
             notes.synced().get(60, TimeUnit.SECONDS);
             edited = notes.sequenceNumber();
+            client.open("letter", DocumentType.of(parts -> parts.object("body", SharedString.TYPE)),
+                    body -> body.insertText(0, "1 < 2")).get(60, TimeUnit.SECONDS).close();
         }
         String history = "/deltas/{tenant}/{document}/history";
         assertThat(text(call("GET " + history + "/changes", token, "", "acme", "notes-1", "?from=0&to=" + edited),
                 "edits", "changes", "kind")).isEqualTo("set");
+        assertThat(text(call("GET " + history + "/changes/html", issuer.sign("letter", user, scopes), "", "acme",
+                "letter", "?from=0&to=0&text=body"), "html")).isEqualTo("<p>1 &lt; 2</p>\n");
         call("GET " + history + "/point", token, "", "acme", "notes-1", "?sequenceNumber=1");
         String version = text(call("POST " + history + "/versions", token, "{'name':'Draft'}", "acme", "notes-1"),
                 "id");

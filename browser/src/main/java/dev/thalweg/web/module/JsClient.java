@@ -279,6 +279,15 @@ public final class JsClient {
         return request(HistoryRequest.CHANGES, id, options, members("from", from, "to", to));
     }
 
+    /** Returns the changes of a rich text between two points as HTML. */
+    @JSExport
+    public JSPromise<Object> changesHtml(JSObject id, JSObject from, JSObject to, JSObject text, JSObject options) {
+        return request(HistoryRequest.CHANGES_HTML, id, options, withText(members("from", from, "to", to), text));
+    }
+
+    @JSBody(params = {"members", "text"}, script = "members.text = String(text && text.url || text); return members;")
+    private static native JSObject withText(JSObject members, JSObject text);
+
     /** Lists the named versions of a document. */
     @JSExport
     public JSPromise<Object> namedVersions(JSObject id, JSObject options) {
@@ -328,13 +337,14 @@ public final class JsClient {
             return members;""")
     private static native JSObject members(String name, JSObject value, String second, JSObject other);
 
-    /* Returns the list or the point in a response, and makes dates of times. Values of changes stay as they are. */
+    /* Returns the list, the point or the HTML in a response, and makes dates of times. Values of changes stay as they are. */
     @JSBody(params = "response", script = """
             function dates(item) {
               ['time', 'start'].forEach(function(name) { if (name in item) item[name] = new Date(item[name]); });
               (item.periods || item.versions || item.edits || []).forEach(dates);
             }
             dates(response);
+            if ('html' in response) return response.html;
             if (response.summary) return response.sequenceNumber;
             return response.edits || response.versions || (Object.keys(response).length ? response : undefined);""")
     private static native JSObject result(JSObject response);

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.platform.Failure;
@@ -172,7 +173,10 @@ final class SocketIoDocumentService implements DocumentService {
             url += Percent.encode(version.value());
         }
         for (int i = 0; request.reads() && i < arguments.size(); i++) {
-            url += (i == 0 ? "?" : "&") + arguments.name(i) + "=" + Percent.encode(arguments.value(i).toJson());
+            JsonValue value = arguments.value(i);
+            url += (i == 0 ? "?" : "&") + arguments.name(i) + "=" + Percent
+                    .encode(value instanceof JsonString text && arguments.name(i).equals("text") ? text.value()
+                            : value.toJson());
         }
         rest.send(Authorization.ORDERER, request.method(), url, request.reads() ? null : arguments.toJson(),
                 body -> JsonCasts.object(body.value(), "response"), outcome);

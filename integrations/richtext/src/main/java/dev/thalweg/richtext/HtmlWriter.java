@@ -150,9 +150,15 @@ final class HtmlWriter {
 
     private void code(Block block) {
         List<Run> runs = block.shownRuns();
-        for (Run run : runs) {
-            traced(traces.of(run), "span",
-                    () -> escape(run.isLineBreak() ? "\n" : run.text().replace('\r', ' '), standalone));
+        for (Run run : block.runs) {
+            Trace trace = traces.of(run);
+            if (block.shows(run)) {
+                traced(trace, "span",
+                        () -> escape(run.isLineBreak() ? "\n" : run.text().replace('\r', ' '), standalone));
+            } else if (trace != null && trace.kind() == Kind.DELETED && block.schema.showsEmbed(run)) {
+                // It was removed when its paragraph became code.
+                traced(trace, "span", () -> leaf(block.shown(run)));
+            }
         }
         end(block, runs, () -> escape("\n", standalone));
     }

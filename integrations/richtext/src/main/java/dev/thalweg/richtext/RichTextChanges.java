@@ -2,11 +2,14 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
-import dev.thalweg.container.Resolved;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.TextChanges;
+import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.ThalwegClient;
@@ -15,6 +18,7 @@ import dev.thalweg.richtext.TrackedText.Stamp;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +30,30 @@ public final class RichTextChanges {
     private RichTextChanges() {}
 
     private record Text(Handle handle, List<TextEdit> contents) {}
+
+    /** What one edit has done to the text. */
+    private record Step(Stamp by, List<TextChange> changes) {}
+
+    /**
+     * A change of the text.
+     *
+     * @param place   the part and the path that refer to the text
+     * @param listed  see {@link Change#listsContent}
+     * @param content what was removed, or else what is there now
+     */
+    private record TextChange(List<?> place, boolean listed, Change.Kind kind, int position, TextEdit.Insert content) {
+        static TextChange of(Change change) {
+            return new TextChange(List.of(change.part(), change.path()), change.listsContent(), change.kind(),
+                    change.position(), insert(change.kind() == Change.Kind.REMOVE ? change.before() : change.after()));
+        }
+
+        static TextChange of(JsonObject change) throws ProtocolException {
+            Change.Kind kind = Replay.kind(change.string("kind"));
+            return new TextChange(List.of(change.string("part"), change.array("path")),
+                    change.optionalBool("listsContent", false), kind, Attributes.integer(change, "position", -1),
+                    insert(change.get(kind == Change.Kind.REMOVE ? "before" : "after")));
+        }
+    }
 
     /**
      * Returns a text at a point of the history, together with what was deleted since an earlier one, as an HTML fragment
@@ -47,14 +75,30 @@ public final class RichTextChanges {
             SharedString string = text.apply(type.in(container));
             return new Text(container.handle(string), string.collaborative().contents());
         }).thenCompose(later -> read(client, id, from, ContainerSchema.builder().build(),
-                container -> contents(container, later.handle))
-                .thenApplyAsync(earlier -> write(earlier, edits, later))));
+                container -> TextChanges.contents(container.resolve(later.handle)))
+                .thenApplyAsync(earlier -> write(earlier, steps(edits, later.handle), later.contents))));
     }
 
-    /* A text that was created later begins empty. */
-    private static List<TextEdit> contents(Container container, Handle handle) {
-        return container.resolve(handle) instanceof Resolved.Structure found
-                && found.object() instanceof SharedString string ? string.collaborative().contents() : List.of();
+    /** Does the same for the route of a service. Not API. */
+    public static String toHtml(TextChanges changes) throws ProtocolException {
+        List<Step> steps = new ArrayList<>();
+        for (JsonObject edit : changes.edits()) {
+            List<TextChange> own = new ArrayList<>();
+            for (JsonValue change : edit.array("changes").values()) {
+                own.add(TextChange.of(JsonCasts.object(change, "change")));
+            }
+            JsonObject user = edit.object("user");
+            steps.add(new Step(
+                    new Stamp(user.string("id"), user.string("name"), Instant.ofEpochMilli((long) edit.number("time"))),
+                    own));
+        }
+        return write(changes.earlier(), steps, changes.later());
+    }
+
+    private static List<Step> steps(List<StoredEdit> edits, Handle text) {
+        return edits.stream().map(edit -> new Step(new Stamp(edit.user().id(), edit.user().name(), edit.time()),
+                edit.changes().stream().filter(change -> text.equals(change.structure())).map(TextChange::of).toList()))
+                .toList();
     }
 
     private static <R> CompletableFuture<R> read(ThalwegClient client, String id, int point, ContainerSchema schema,
@@ -66,20 +110,17 @@ public final class RichTextChanges {
         });
     }
 
-    private static String write(List<TextEdit> earlier, List<StoredEdit> edits, Text later) {
+    private static String write(List<TextEdit> earlier, List<Step> steps, List<TextEdit> later) {
         TrackedText text = new TrackedText(earlier);
-        for (StoredEdit edit : edits) {
-            Stamp by = new Stamp(edit.user().id(), edit.user().name(), edit.time());
-            List<Change> own = edit.changes().stream()
-                    .filter(change -> later.handle.equals(change.structure()) && change.position() >= 0).toList();
-            atFirstPlace(own, false).forEach(change -> apply(text, change, by));
-            List<Change> listed = atFirstPlace(own, true);
+        for (Step step : steps) {
+            atFirstPlace(step.changes, false).forEach(change -> apply(text, change, step.by));
+            List<TextChange> listed = atFirstPlace(step.changes, true);
             if (!listed.isEmpty()) {
-                text.become(listed.stream().<TextEdit>map(change -> content(change.after())).toList(), by);
+                text.become(listed.stream().<TextEdit>map(TextChange::content).toList(), step.by);
             }
         }
         // The history does not list the edits of a new string to which nothing refers yet.
-        text.become(later.contents, Stamp.UNKNOWN);
+        text.become(later, Stamp.UNKNOWN);
         return write(text);
     }
 
@@ -92,16 +133,16 @@ public final class RichTextChanges {
     }
 
     /* An edit has the changes of a string once for each place that refers to it. */
-    private static List<Change> atFirstPlace(List<Change> changes, boolean listed) {
-        List<Change> some = changes.stream().filter(change -> change.listsContent() == listed).toList();
-        return some.stream().filter(change -> change.part().equals(some.getFirst().part())
-                && change.path().equals(some.getFirst().path())).toList();
+    private static List<TextChange> atFirstPlace(List<TextChange> changes, boolean listed) {
+        List<TextChange> some = changes.stream().filter(change -> change.listed == listed && change.position >= 0)
+                .toList();
+        return some.stream().filter(change -> change.place.equals(some.getFirst().place)).toList();
     }
 
-    private static void apply(TrackedText text, Change change, Stamp by) {
+    private static void apply(TrackedText text, TextChange change, Stamp by) {
         boolean inserts = change.kind() == Change.Kind.INSERT;
         boolean removes = change.kind() == Change.Kind.REMOVE;
-        TextEdit.Insert content = content(removes ? change.before() : change.after());
+        TextEdit.Insert content = change.content();
         int length = content.text().length();
         if (change.position() + (inserts ? 0 : length) > text.length()) {
             // It follows an edit that is not listed.
@@ -116,7 +157,7 @@ public final class RichTextChanges {
         }
     }
 
-    private static TextEdit.Insert content(@Nullable JsonValue value) {
+    private static TextEdit.Insert insert(@Nullable JsonValue value) {
         JsonObject json = value instanceof JsonObject object ? object : JsonObject.EMPTY;
         return new TextEdit.Insert(Attributes.string(json, "text", Schema.MARKER),
                 Attributes.object(json, "properties"));

@@ -50,7 +50,8 @@ final class TrackedText {
     /** Adjacent characters with equal attributes, and a change by one user or none. */
     record Piece(TextEdit.Insert content, @Nullable Trace trace) {}
 
-    private static final class Unit {
+    /** A character, with the attributes that it had at first and has now. */
+    static final class Unit {
         final char character;
         final JsonObject original;
         JsonObject attributes;
@@ -147,9 +148,9 @@ final class TrackedText {
 
     /** Returns all characters, also the deleted ones with the attributes that they had at first. */
     List<Piece> pieces() {
-        List<Unit> units = new ArrayList<>();
-        chunks.forEach(chunk -> units.addAll(chunk.units));
-        forEachStretch(units, unit -> unit.is(Kind.INSERTED) || unit.is(Kind.DELETED), TrackedText::deletedFirst);
+        List<Unit> all = ReplacedObjects.separate(chunks.stream().flatMap(chunk -> chunk.units.stream()).toList());
+        forEachStretch(all, unit -> unit.is(Kind.INSERTED) || unit.is(Kind.DELETED), TrackedText::deletedFirst);
+        List<Unit> units = ChangedTables.arrange(all);
         List<Piece> pieces = new ArrayList<>();
         for (int i = 0; i < units.size();) {
             Unit first = units.get(i);

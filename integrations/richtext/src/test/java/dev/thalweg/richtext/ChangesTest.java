@@ -72,6 +72,13 @@ class ChangesTest {
             <p>a</p><hr> | <p>a</p> | <p>a</p><del><hr></del>
             <p>a</p><hr> | <p>a</p><h2>b</h2> | <p>a</p><del><hr></del><h2 +><ins>b</ins></h2>
             <p>a</p> | <p>a<img src=/i></p> | <p>a<ins><img src="/i"></ins></p>
+            <p>a</p><img src=/i> | <p>a</p><img src=/k> | \
+            <p>a</p><del><div><img src="/i"></div></del><ins><div><img src="/k"></div></ins>
+            <p>a</p><img src=/i> | <p>a</p><img src=/i width=9> | <p>a</p><div ~><div><img src="/i" width="9"></div></div>
+            <p>a<img src=/i></p> | <p>a<img src=/k></p> | <p>a<del><img src="/i"></del><ins><img src="/k"></ins></p>
+            <p>a <span data-type=mention data-id=u></span></p> | <p>a <span data-type=mention data-id=v></span></p> | \
+            <p>a <del><span data-type="mention" data-id="u">@u</span></del>\
+            <ins><span data-type="mention" data-id="v">@v</span></ins></p>
             <pre>a b</pre> | <pre>a &lt;</pre> | <pre><code>a <del>b</del><ins>&lt;</ins></code></pre>
             """)
     void showsWhatARevisionHasChanged(String before, String after, String expected) {
@@ -91,6 +98,25 @@ class ChangesTest {
         bob.edit(page -> page.body().removeText(5, 7));
         assertThat(brief(html(from, Page::body)))
                 .isEqualTo("<p>a<ins Ada>¶</ins></p><p>b<del Bob>¶</del></p><p>c</p>");
+    }
+
+    @Test
+    void showsAnImageWhoseMarkerOrParagraphHasAnotherTypeNow() {
+        ada.edit(page -> RichTexts.setHtml(page.body().collaborative(), "<img src=/i><p>b</p><p>c<img src=/k></p>"));
+        int from = point();
+        bob.edit(page -> {
+            SharedString body = page.body();
+            body.removeText(7, 8);
+            body.annotateRange(5, 6, (JsonObject) RandomDocuments.json("{'$block':'codeBlock'}"));
+            body.removeText(3, 4);
+            body.annotateRange(2, 3, (JsonObject) RandomDocuments.json("{'$block':'image','$.src':'/m'}"));
+            body.annotateRange(0, 1, (JsonObject) RandomDocuments.json("{'$block':'paragraph','$.src':null}"));
+            body.insertText(1, "a");
+        });
+        assertThat(brief(html(from, Page::body)).replace(" Bob", "")).isEqualTo("""
+                <del><div><img src="/i"></div></del><p +><ins>a</ins></p>\
+                <p -><del>b</del></p><ins><div><img src="/m"></div></ins>\
+                <pre ~><code>c<del><img src="/k"></del></code></pre>""");
     }
 
     @Test

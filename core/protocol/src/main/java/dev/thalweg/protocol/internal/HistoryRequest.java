@@ -6,6 +6,8 @@ public enum HistoryRequest {
     PERIODS("GET", ""),
     /** Lists a page of the edits between two points. */
     CHANGES("GET", "/changes"),
+    /** Shows the changes of a rich text between two points as HTML. */
+    CHANGES_HTML("GET", "/changes/html"),
     /** Names the summary from which a point is loaded. */
     POINT("GET", "/point"),
     /** Lists the named versions. */
@@ -40,7 +42,7 @@ public enum HistoryRequest {
         return path;
     }
 
-    /** Returns whether it changes nothing. Its arguments are then integers, which are sent in the query. */
+    /** Returns whether it changes nothing. Its arguments are then sent in the query. */
     public boolean reads() {
         return method.equals("GET");
     }

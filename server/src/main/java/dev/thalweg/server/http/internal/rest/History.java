@@ -5,8 +5,10 @@ import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
 import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
@@ -18,6 +20,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import java.io.IOException;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.Executor;
 
 /**
@@ -51,7 +54,8 @@ public final class History {
 
     /** Returns whether a request may take seconds, and therefore belongs on {@link #threads}. */
     public static boolean isSlow(HistoryRequest request) {
-        return request == HistoryRequest.CHANGES || request == HistoryRequest.RESTORE
+        return request == HistoryRequest.CHANGES || request == HistoryRequest.CHANGES_HTML
+                || request == HistoryRequest.RESTORE
                 || request == HistoryRequest.SAVE_VERSION;
     }
 
@@ -74,6 +78,7 @@ public final class History {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, arguments);
                 case CHANGES -> replay(key, source).changes(arguments);
+                case CHANGES_HTML -> html(replay(key, source), arguments);
                 case POINT -> Points.answer(source, arguments);
 
                 case VERSIONS -> JsonObject.of("versions", new JsonArray(List.copyOf(source.versions())));
@@ -93,6 +98,14 @@ public final class History {
         } catch (HistoryException e) {
             throw refusal(e);
         }
+    }
+
+    private static JsonObject html(Replay<StoreException> replay, JsonObject arguments)
+            throws Refusal, ProtocolException, StoreException, HistoryException {
+        TextChanges changes = TextChanges.read(replay, arguments);
+        TextChanges.Writer writer = ServiceLoader.load(TextChanges.Writer.class, History.class.getClassLoader())
+                .findFirst().orElseThrow(() -> new Refusal(501, "This service lacks the library thalweg-richtext"));
+        return JsonObject.of("html", JsonValue.of(writer.toHtml(changes)));
     }
 
     private VersionNames names(DocumentKey key) {

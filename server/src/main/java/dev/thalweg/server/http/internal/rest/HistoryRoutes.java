@@ -31,7 +31,7 @@ final class HistoryRoutes {
 
     static Permission permission(HistoryRequest request) {
         return switch (request) {
-            case PERIODS, CHANGES, POINT, VERSIONS -> Permission.DOCUMENT_READER;
+            case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS -> Permission.DOCUMENT_READER;
             case SAVE_VERSION -> Permission.DOCUMENT_WRITER;
             case RENAME_VERSION, DELETE_VERSION -> Permission.MANAGING_TOKEN;
             case RESTORE -> Permission.DOCUMENT_EDITOR;
@@ -63,6 +63,6 @@ final class HistoryRoutes {
             }
             arguments.put("time", Double.parseDouble(time));
         }
-        return arguments.build();
+        return arguments.putIfPresent("text", request.query().get("text")).build();
     }
 }

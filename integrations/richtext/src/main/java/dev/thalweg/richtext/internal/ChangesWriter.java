@@ -1,0 +1,16 @@
+package dev.thalweg.richtext.internal;
+
+import dev.thalweg.history.internal.TextChanges;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.richtext.RichTextChanges;
+
+/** Writes the HTML of changes for the route of a service. That needs none of the libraries that read HTML and Markdown. */
+public final class ChangesWriter implements TextChanges.Writer {
+    /** Called by {@link java.util.ServiceLoader}. */
+    public ChangesWriter() {}
+
+    @Override
+    public String toHtml(TextChanges changes) throws ProtocolException {
+        return RichTextChanges.toHtml(changes);
+    }
+}
