@@ -7,6 +7,7 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.SummaryReport;
+import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.platform.Failure;
@@ -102,6 +103,12 @@ public final class JsContainer {
         if (all) {
             // The others cannot be edited before they have a JavaScript object.
             channels.values().forEach(channel -> channel.trackInDocument(manager));
+            Subscription unused = container.subscribe(event -> {
+                // A restore can change each of them, and must be undone as a whole.
+                if (event instanceof ContainerEvent.QuorumChanged member && RestoreClient.is(member.client())) {
+                    container.observeObjects(this::channel).cancel();
+                }
+            });
         } else {
             container.initialObjects().values().forEach(object -> Structures.track(manager, object));
         }

@@ -385,6 +385,9 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         }
         try {
             DeepContents.require(contents, object);
+            if (own == null) {
+                container.restores.receiving(object, context);
+            }
             object.driver().process(contents, context, own);
         } catch (ProtocolException e) {
             quarantine(context.sequenceNumber(), e);

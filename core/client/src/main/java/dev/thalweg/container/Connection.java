@@ -446,6 +446,7 @@ final class Connection {
             clientId = connected.clientId();
             connectedAt = timers.now();
             scopes = connected.claims().scopes();
+            container.restores.userId = container.services.client().granted(connected.claims().user(), scopes).userId();
             change(ConnectionState.CATCHING_UP, "connected");
             if (attempt == this) {
                 writes = connected.mode() == ConnectionMode.WRITE;
@@ -542,6 +543,7 @@ final class Connection {
             if (attempt == this) {
                 announced = true;
                 container.stores.connectionChanged(true, clientId);
+                container.restores.caughtUp();
             }
             if (attempt == this && writes) {
                 List<Runnable> due = List.copyOf(whenWriting);

@@ -50,6 +50,7 @@ public final class Container {
     final Election election;
     final NoopScheduler noops;
     final Signals signals;
+    final IncomingRestores restores = new IncomingRestores(this);
     /** Why this container has replaced another one, or null if it has not. */
     Replacement.@Nullable Cause cause;
     /** The initial objects that the program uses. */

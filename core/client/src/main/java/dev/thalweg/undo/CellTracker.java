@@ -22,6 +22,11 @@ final class CellTracker extends KeyedTracker<CellOperation> {
     }
 
     @Override
+    boolean canRecord(CellOperation operation) {
+        return !isPending(VALUE);
+    }
+
+    @Override
     void remote(CellOperation operation) {
         WriteHistory history = history(VALUE);
         if (history != null) {

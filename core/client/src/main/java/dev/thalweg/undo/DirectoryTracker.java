@@ -68,6 +68,18 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     }
 
     @Override
+    boolean canRecord(DirectoryOperation operation) {
+        return deletions.isEmpty() && root.getWorkingDirectory(operation.path()) != null && switch (operation) {
+            case DirectoryOperation.Set set -> !isPending(location(set.path(), set.key()));
+            case DirectoryOperation.Delete delete -> !isPending(location(delete.path(), delete.key()));
+            case DirectoryOperation.Clear clear -> !hasPendingEdits();
+            case DirectoryOperation.CreateSubDirectory create ->
+                    root.getWorkingDirectory(join(create.path(), create.name())) == null;
+            case DirectoryOperation.DeleteSubDirectory delete -> !hasPendingEdits();
+        };
+    }
+
+    @Override
     void remote(DirectoryOperation operation) {
         boolean deleted = false;
         boolean restored = false;
@@ -198,6 +210,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         private final String child;
         private final String path;
         private boolean shared;
+        /* The directory that the latest redo has created. */
+        private @Nullable Directory redone;
 
         CreationPart(String parent, String child) {
             super(DirectoryTracker.this, join(parent, child));
@@ -229,7 +243,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             if (above == null || above.hasSubDirectory(child)) {
                 return Reason.GONE;
             }
-            perform(new PendingEdit(), () -> above.createSubDirectory(child));
+            perform(new PendingEdit(), () -> redone = above.createSubDirectory(child));
             return null;
         }
 
@@ -290,7 +304,9 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             if (above == null || directory == null) {
                 return Reason.GONE;
             }
-            if (directory != restored || !Subtree.of(directory).same(content)) {
+            CreationPart creation = created.get(path);
+            boolean own = directory == restored || creation != null && directory == creation.redone;
+            if (!own || !Subtree.of(directory).same(content)) {
                 return Reason.OVERWRITTEN;
             }
             perform(new PendingDeletion(null, this), () -> above.deleteSubDirectory(child));

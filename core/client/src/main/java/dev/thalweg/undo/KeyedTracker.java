@@ -323,6 +323,12 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         }
     }
 
+    /** Returns whether a pending operation writes a location, and so hides remote writes. */
+    final boolean isPending(String location) {
+        WriteHistory history = histories.get(location);
+        return history != null && history.pending > 0 || isBeingCleared(location);
+    }
+
     private boolean isBeingCleared(String location) {
         for (PendingWrites clear : clears) {
             if (clear.clears(location)) {

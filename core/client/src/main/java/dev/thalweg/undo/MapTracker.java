@@ -30,6 +30,15 @@ final class MapTracker extends KeyedTracker<MapOperation> {
     }
 
     @Override
+    boolean canRecord(MapOperation operation) {
+        return switch (operation) {
+            case MapOperation.Set set -> !isPending(set.key());
+            case MapOperation.Delete delete -> !isPending(delete.key());
+            case MapOperation.Clear clear -> !hasPendingEdits();
+        };
+    }
+
+    @Override
     void remote(MapOperation operation) {
         switch (operation) {
             case MapOperation.Set set -> remote(set.key(), set.value());

@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.matrix.MatrixOperation;
 import dev.thalweg.dds.matrix.Revertible;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -38,6 +39,11 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
         @Override
         void discard(Revertible revertible) {
             revertible.discard();
+        }
+
+        @Override
+        Undoable undoable(Revertible revertible) {
+            return revertible.undoable();
         }
     }
 }

@@ -39,6 +39,11 @@ abstract class Part {
         return withdrawn;
     }
 
+    /** Returns whether a restore has reverted the part. Writes to keys need not say so: they are overwritten then. */
+    boolean isBlocked() {
+        return false;
+    }
+
     /** Called when the part's step has been removed from the undo and redo stacks. */
     void forget() {}
 }

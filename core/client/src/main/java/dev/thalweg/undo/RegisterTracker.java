@@ -31,6 +31,11 @@ final class RegisterTracker extends KeyedTracker<OrMapOperation> {
         return keeps ? new PendingEdit() : pendingWrite(operation.key(), null);
     }
 
+    @Override
+    boolean canRecord(OrMapOperation operation) {
+        return !isPending(operation.key());
+    }
+
     /* The value of an added key is known only after the operation has been applied. */
     @Override
     public void made(OrMapOperation operation) {

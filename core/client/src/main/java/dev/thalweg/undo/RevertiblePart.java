@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +25,13 @@ abstract class RevertiblePart<R> extends Part {
     abstract void revert(R revertible, Consumer<R> next);
 
     abstract void discard(R revertible);
+
+    abstract Undoable undoable(R revertible);
+
+    @Override
+    final boolean isBlocked() {
+        return undoable(last).blocked();
+    }
 
     @Override
     final @Nullable Reason revert(List<Runnable> back) {

@@ -25,6 +25,16 @@ final class Step {
         this.transaction = transaction;
     }
 
+    /** Returns whether restores have reverted all of the step. */
+    boolean isBlocked() {
+        for (Part part : parts) {
+            if (!part.isBlocked()) {
+                return false;
+            }
+        }
+        return !parts.isEmpty();
+    }
+
     /** Marks the step as removed from the undo and redo stacks and releases its parts. */
     void forget() {
         forgotten = true;

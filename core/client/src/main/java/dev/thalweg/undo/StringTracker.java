@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.string.Revertible;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringOperation;
@@ -74,6 +75,11 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
         @Override
         void discard(Revertible revertible) {
             revertible.discard();
+        }
+
+        @Override
+        Undoable undoable(Revertible revertible) {
+            return revertible.undoable();
         }
     }
 }

@@ -1,11 +1,14 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     final UndoRedoStackManager manager;
     final SharedObject<? extends O, ?> channel;
+    final Restores restores;
     private final ArrayDeque<PendingEdit> pendingEdits = new ArrayDeque<>();
     boolean closed;
     /** The client id of the last remote operation. */
@@ -24,6 +28,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     /** The client id under which this client's last operation was sequenced. */
     String localClient = "";
     private @Nullable PendingEdit nextEdit;
+    /* The record of the operation of a restore that is being applied. */
+    private @Nullable PendingEdit restoreEdit;
 
     /** A pending operation, and the actions when it is acknowledged or rolled back. */
     static class PendingEdit {
@@ -58,6 +64,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     Tracker(UndoRedoStackManager manager, SharedObject<? extends O, ?> channel) {
         this.manager = manager;
         this.channel = channel;
+        restores = ChannelDriver.restores(channel);
     }
 
     /** Records how to undo an operation of the application. */
@@ -65,6 +72,38 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
 
     /** Processes a remote operation. */
     abstract void remote(O operation);
+
+    /** Returns whether an operation of a restore can be recorded like one that this client makes now. */
+    boolean canRecord(O operation) {
+        return true;
+    }
+
+    /** Adds an operation of a restore to the step of that, before it is applied. */
+    @SuppressWarnings("unchecked") // The channel passes its own operations.
+    void recordRestore(Object edit) {
+        O operation = (O) edit;
+        if (canRecord(operation)) {
+            inRestoreStep(() -> {
+                restoreEdit = record(operation);
+                restoreEdit.submitted(operation);
+            });
+        }
+    }
+
+    /** Runs a task for which the manager's step is that of the latest restore. */
+    final void inRestoreStep(Runnable record) {
+        manager.recordRestore(restorer(), record);
+    }
+
+    /** Returns the id of the client that has made the latest restore. */
+    final String restorer() {
+        return Objects.requireNonNull(restores.latest()).clientId;
+    }
+
+    /** Returns whether an operation of this client is pending. */
+    final boolean hasPendingEdits() {
+        return oldest() != null;
+    }
 
     /** Runs an edit of undo or redo, which is not recorded as a step. */
     final void perform(PendingEdit pendingEdit, Runnable edit) {
@@ -82,8 +121,9 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         // Listeners run during the submission. Their edits are ordinary edits of the application.
         nextEdit = null;
         if (edit == null) {
-            edit = record(operation);
+            edit = restores.repairing ? new PendingEdit() : record(operation);
         }
+        restores.repairing = false;
         if (edit.part == null) {
             edit.part = manager.applying;
         }
@@ -96,7 +136,16 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     public final void sequenced(O operation, String clientId, boolean own) {
         if (!own) {
             lastRemoteClient = clientId;
-            remote(operation);
+            PendingEdit recorded = restoreEdit;
+            restoreEdit = null;
+            if (recorded == null) {
+                remote(operation);
+            } else {
+                made(operation);
+                recorded.done = true;
+                recorded.completed();
+            }
+            received();
             return;
         }
         localClient = clientId;
@@ -106,6 +155,13 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
             pendingEdits.removeFirst();
             oldest.done = true;
             oldest.completed();
+        }
+    }
+
+    /** Called after each remote operation, which may have blocked steps. */
+    final void received() {
+        if (restores.latest() != null) {
+            manager.tell();
         }
     }
 

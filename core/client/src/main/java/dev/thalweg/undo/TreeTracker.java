@@ -49,6 +49,13 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         // A commit refers to nodes, so it follows remote edits by itself.
     }
 
+    @Override
+    void recordRestore(Object edit) {
+        if (edit instanceof TreeCommit commit) {
+            inRestoreStep(() -> add(commit));
+        }
+    }
+
     private void add(TreeCommit commit) {
         commit.retain();
         TreePart part = reverting;
@@ -67,7 +74,11 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         public void making(ChannelOperation operation) {}
 
         @Override
-        public void sequenced(ChannelOperation operation, String clientId, boolean own) {}
+        public void sequenced(ChannelOperation operation, String clientId, boolean own) {
+            if (!own) {
+                received();
+            }
+        }
 
         @Override
         public void dropped(ChannelOperation operation) {
@@ -136,6 +147,11 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         @Override
         boolean isWithdrawn() {
             return !last.revertible();
+        }
+
+        @Override
+        boolean isBlocked() {
+            return last.undoable().blocked();
         }
 
         @Override

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * pending, its write is restored afterwards. Undo and redo are ordinary edits: they apply optimistically, are sent as
  * one batch, and are resubmitted after a reconnect.
  *
+ * <p>A restore of the document by this client's user is a step as well. The edits that a restore has reverted cannot be
+ * undone or redone, until that restore has been undone.
+ *
  * <p>The name and the stack are those of Fluid's undo-redo package, whose handlers restore the previous value even if
  * another client has written since.
  */
@@ -58,6 +61,10 @@ public final class UndoRedoStackManager {
     private final Listeners<Changed> listeners = new Listeners<>();
     private @Nullable Changed lastEvent;
     private int steps;
+    /* The client whose restore is being recorded, and the step of the latest one. */
+    private @Nullable String restoring;
+    private @Nullable String restorer;
+    private @Nullable Step restoreStep;
 
     /** The availability of undo and redo has changed. */
     public record Changed(boolean canUndo, boolean canRedo) {}
@@ -206,6 +213,10 @@ public final class UndoRedoStackManager {
         return listeners.add(listener);
     }
 
+    int sequenceNumber() {
+        return container.sequenceNumber();
+    }
+
     boolean inTransaction() {
         return container.transaction() != 0;
     }
@@ -220,6 +231,32 @@ public final class UndoRedoStackManager {
 
     /** Returns the step to which the current edit belongs, and creates it if necessary. */
     Step step() {
+        String client = restoring;
+        // Listeners run when a step is created. Their edits are ordinary edits of the application.
+        restoring = null;
+        if (client == null) {
+            return editStep();
+        }
+        Step step = restoreStep;
+        if (step == null || step.forgotten || step.undone || !client.equals(restorer)) {
+            step = editStep();
+            restoreStep = step;
+            restorer = client;
+        }
+        return step;
+    }
+
+    /** Runs a task that records one operation of a restore. Those of one client are one step. */
+    void recordRestore(String clientId, Runnable record) {
+        restoring = clientId;
+        try {
+            record.run();
+        } finally {
+            restoring = null;
+        }
+    }
+
+    private Step editStep() {
         int transaction = container.transaction();
         Step latest = undo.peekLast();
         if (latest != null && transaction != 0 && latest.transaction == transaction) {
@@ -355,7 +392,7 @@ public final class UndoRedoStackManager {
         for (int i = 0; i < size; i++) {
             Part part = step.parts.get(revert ? size - 1 - i : i);
             applying = part;
-            Reason reason = part.tracker.closed ? Reason.UNTRACKED
+            Reason reason = part.tracker.closed ? Reason.UNTRACKED : part.isBlocked() ? Reason.OVERWRITTEN
                     : revert ? part.revert(back) : part.reapply(back);
             if (reason != null) {
                 skipped.add(new Skipped(part.tracker.channel.id(), part.what, reason));
@@ -384,7 +421,19 @@ public final class UndoRedoStackManager {
         }
     }
 
-    private void tell() {
+    /* Steps below the restore of this client's user stay, because they return when that is undone. */
+    private static void removeBlocked(ArrayDeque<Step> stack) {
+        while (!stack.isEmpty() && stack.getLast().isBlocked()) {
+            stack.removeLast().forget();
+        }
+    }
+
+    /** Removes the next steps if a restore has reverted them, and notifies the listeners if that is due. */
+    void tell() {
+        if (!inTransaction()) {
+            removeBlocked(undo);
+            removeBlocked(redo);
+        }
         Changed now = new Changed(canUndo(), canRedo());
         if (!now.equals(lastEvent)) {
             lastEvent = now;
@@ -393,7 +442,11 @@ public final class UndoRedoStackManager {
     }
 
     private static Subscription tracked(Tracker<?> tracker, Subscription subscription) {
+        tracker.restores.recorder = tracker::recordRestore;
         return () -> {
+            if (!tracker.closed) {
+                tracker.restores.recorder = null;
+            }
             tracker.closed = true;
             subscription.cancel();
         };

@@ -1,6 +1,7 @@
 package dev.thalweg.dds;
 
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -98,6 +99,11 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     /** Begins to withdraw some of the newest pending operations of a DDS, which are given oldest first. Internal. */
     static Withdrawal<?, ?> withdraw(SharedObject<?, ?> object, List<ChannelOperation> pending) {
         return object.startWithdrawal(pending);
+    }
+
+    /** Returns the restores that have changed a DDS. Internal. */
+    static Restores restores(SharedObject<?, ?> object) {
+        return object.restores();
     }
 
     /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */

@@ -1,5 +1,6 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
@@ -37,6 +38,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
     private final Listeners<E> listeners = new Listeners<>();
     private @Nullable ChannelHost host;
     private @Nullable OperationObserver<? super O> observer;
+    private @Nullable Restores restores;
     private boolean closed;
 
     /** Creates the handle of a channel. */
@@ -83,6 +85,13 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         Withdrawal<O, E> withdrawal = kernel.withdrawal();
         withdrawal.start(operations, observer, this::tell);
         return withdrawal;
+    }
+
+    final Restores restores() {
+        if (restores == null) {
+            restores = new Restores();
+        }
+        return restores;
     }
 
     final Kernel<O, E> kernel() {
@@ -169,6 +178,9 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
     public final void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
             throws ProtocolException {
         O operation = own == null ? kernel.read(contents) : mine(own);
+        if (own == null && restores != null) {
+            restores.record(operation, context.clientId());
+        }
         List<E> events = sequenced(operation, context, own != null);
         try {
             if (observer != null) {

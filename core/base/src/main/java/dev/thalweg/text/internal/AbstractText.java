@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ public abstract class AbstractText implements CollaborativeText {
             }
             UndoPart part = valid.isEmpty() ? null : write(valid, undo != null);
             if (part != null && undo != null && isEdited()) {
-                undo.add(part);
+                undo.add(part, null);
             } else if (part != null) {
                 part.discard();
             }
@@ -130,6 +131,17 @@ public abstract class AbstractText implements CollaborativeText {
             }
         }
         return null;
+    }
+
+    /**
+     * Adds a change that no editor has made to the stacks of all editors, unless they use that of the document.
+     *
+     * @param step consecutive changes with the same object are one step
+     */
+    protected final void recordStep(Object step, Supplier<UndoPart> part) {
+        if (documentUndo() == null) {
+            recorded.forEach(each -> each.undo().add(part.get(), step));
+        }
     }
 
     void forget(UndoStacks undo) {

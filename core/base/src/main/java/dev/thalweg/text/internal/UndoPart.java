@@ -15,4 +15,9 @@ public interface UndoPart {
     default boolean rolledBack() {
         return false;
     }
+
+    /** Returns whether a restore of the document has reverted the edits. */
+    default boolean blocked() {
+        return false;
+    }
 }

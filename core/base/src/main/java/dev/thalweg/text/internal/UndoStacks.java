@@ -4,6 +4,7 @@ import dev.thalweg.text.TextUndo;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of a {@link TextUndo}, unless its text has a {@link DocumentUndo}. */
@@ -17,6 +18,8 @@ final class UndoStacks implements TextUndo {
     private final ArrayDeque<List<UndoPart>> cleared = new ArrayDeque<>();
     private @Nullable UndoPart clearing;
     private boolean capturing;
+    /* What the parts of the latest step have in common, or null if they are edits of the editor. */
+    private @Nullable Object cause;
     private boolean closed;
     private Object group = new Object();
 
@@ -24,8 +27,12 @@ final class UndoStacks implements TextUndo {
         this.text = text;
     }
 
-    void add(UndoPart part) {
-        forgetRolledBack();
+    /** Adds a part. It begins a step if its cause is another one than that of the previous part. */
+    void add(UndoPart part, @Nullable Object partCause) {
+        capturing &= Objects.equals(cause, partCause);
+        cause = partCause;
+        // The steps that a restore blocks stay below it, because they return when it is undone.
+        forgetRolledBack(partCause == null);
         if (!redo.isEmpty()) {
             clear(cleared);
             move(redo, cleared);
@@ -81,24 +88,25 @@ final class UndoStacks implements TextUndo {
         clear(cleared);
     }
 
-    private void forgetRolledBack() {
-        forgetRolledBack(undo);
+    private void forgetRolledBack(boolean withBlocked) {
+        forgetRolledBack(undo, withBlocked);
         if (clearing != null && clearing.rolledBack()) {
             move(cleared, redo);
             clearing = null;
         }
-        forgetRolledBack(redo);
+        forgetRolledBack(redo, withBlocked);
     }
 
     /* A rejected edit can also be below others. It has nothing to revert, and is removed when it gets to the top. */
-    private void forgetRolledBack(ArrayDeque<List<UndoPart>> stack) {
+    private void forgetRolledBack(ArrayDeque<List<UndoPart>> stack, boolean withBlocked) {
         while (!stack.isEmpty()) {
             List<UndoPart> step = stack.getLast();
             // The step that is being undone can be empty.
-            if (step.isEmpty() || !step.get(step.size() - 1).rolledBack()) {
+            UndoPart last = step.isEmpty() ? null : step.get(step.size() - 1);
+            if (last == null || !last.rolledBack() && !(withBlocked && last.blocked())) {
                 break;
             }
-            step.remove(step.size() - 1);
+            step.remove(step.size() - 1).discard();
             if (step.isEmpty()) {
                 stack.removeLast();
                 capturing = false;
@@ -107,7 +115,7 @@ final class UndoStacks implements TextUndo {
     }
 
     private boolean canRevert(boolean again) {
-        forgetRolledBack();
+        forgetRolledBack(true);
         DocumentUndo shared = text.documentUndo();
         return shared != null ? !closed && shared.canRevert(again) : !(again ? redo : undo).isEmpty();
     }

@@ -7,6 +7,7 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Restorer {
     /** The type of its client. */
-    public static final String CLIENT_TYPE = "restore";
+    public static final String CLIENT_TYPE = RestoreClient.TYPE;
 
     /** The stored messages after the earlier state. */
     @FunctionalInterface
@@ -80,7 +81,9 @@ public final class Restorer {
             Consumer<Exception> errors, Outcome<JsonObject> outcome) {
         Timers timers = services.timers();
         double end = timers.now() + limitMillis;
-        Container.load(services, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
+        ContainerServices announced = services
+                .withClient(RestoreClient.of(services.client(), request.earlier().sequenceNumber()));
+        Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
                 container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now())));
     }
 

@@ -1,11 +1,13 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.OrderedEvents;
@@ -53,6 +55,9 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
     /** Receives the row and the column of a sequenced write before it is applied. */
     @Nullable
     BiConsumer<Line, Line> writing;
+    /** The matrix that has this kernel. */
+    @Nullable
+    SharedMatrix matrix;
     /* Whether this client causes the current changes. */
     private boolean local;
     /* Whether writes are sent again although a later pending edit removes their line. Fluid's clients omit them. */
@@ -73,7 +78,10 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
 
     @Override
     public MatrixOperation read(JsonValue contents) throws ProtocolException {
-        return MatrixCodec.read(contents, rows, columns);
+        MatrixOperation operation = MatrixCodec.read(contents, rows, columns);
+        // Until it is applied, it can be recorded for undo.
+        operation.matrix = matrix;
+        return operation;
     }
 
     @Override
@@ -167,13 +175,25 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
         int seen = context.referenceSequenceNumber();
         Axis axis = operation.axis;
         Write write = operation.write;
+        Undoable undoable = operation.revertible == null ? null : operation.revertible.undoable();
+        if (own && undoable != null) {
+            undoable.sequenced(context.sequenceNumber());
+        } else if (!own && matrix != null) {
+            ChannelDriver.restores(matrix).received(clientId, undoable);
+            operation.matrix = null;
+        }
         if (axis != null && own) {
             operation.stamps
                     .forEach(stamp -> axis.sequence.acknowledge(stamp, clientId, seen, context.sequenceNumber()));
         } else if (axis != null) {
             for (SequenceEdit edit : operation.edits) {
                 axis.count(edit);
-                axis.sequence.remote(edit, clientId, seen, context.sequenceNumber());
+                Tracked tracked = null;
+                if (operation.revertible != null) {
+                    tracked = Tracked.remote(axis.sequence, edit, true);
+                    operation.revertible.add(axis, tracked);
+                }
+                axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), tracked);
             }
         } else if (write != null) {
             written(write.row, write.column, operation, context);
@@ -203,6 +223,9 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
             writing.accept(row, column);
         }
         Write own = operation.write;
+        if (own == null) {
+            record(operation, row, column);
+        }
         if (switchedAt == NEVER && !(Cells.get(row, column) instanceof Cell)) {
             Cells.put(row, column, operation.value);
             changed(row, column, operation.value);
@@ -266,6 +289,7 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
         operation.stamps = List.of();
         if (operation.revertible != null) {
             operation.revertible.discard();
+            operation.revertible.undoable().rolledBack();
         }
         return events.take();
     }

@@ -57,6 +57,7 @@ public final class MatrixOperation implements ChannelOperation {
         successor.axis = axis;
         successor.stamps = stamps;
         successor.write = write;
+        successor.revertible = revertible;
         axis = any;
         edits = List.of();
         stamps = List.of();

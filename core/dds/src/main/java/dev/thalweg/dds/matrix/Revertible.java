@@ -1,5 +1,7 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.dds.sequence.internal.Tracked;
@@ -22,9 +24,16 @@ public final class Revertible {
 
     private final SharedMatrix matrix;
     private final List<Change> changes = new ArrayList<>(1);
+    private final Undoable undoable;
 
     Revertible(SharedMatrix matrix) {
         this.matrix = matrix;
+        undoable = new Undoable(ChannelDriver.restores(matrix));
+    }
+
+    /** Returns its relation to restores. Internal. */
+    public Undoable undoable() {
+        return undoable;
     }
 
     void add(Line row, Line column, ShownValue before) {
@@ -40,10 +49,13 @@ public final class Revertible {
      * copies of removed ones with their latest values, and put back the values of cells that still exist. Call it only
      * once, unless the new operations are rolled back.
      *
-     * @return the new operations, or null if nothing was left to revert
+     * @return the new operations, or null if nothing was left to revert, for example because a restore has reverted it
      * @throws IllegalStateException if the channel does not accept edits
      */
     public @Nullable Revertible revert() {
+        if (undoable.blocked()) {
+            return null;
+        }
         Revertible redo = new Revertible(matrix);
         matrix.withoutListeners(() -> {
             for (int i = changes.size() - 1; i >= 0; i--) {
@@ -54,7 +66,11 @@ public final class Revertible {
                 }
             }
         });
-        return redo.changes.isEmpty() ? null : redo;
+        if (redo.changes.isEmpty()) {
+            return null;
+        }
+        redo.undoable.reverts(undoable);
+        return redo;
     }
 
     private void write(int row, int column, ShownValue value, boolean recorded) {

@@ -42,6 +42,7 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
     SharedMatrix(String id, MatrixKernel kernel) {
         super(id, kernel);
         this.kernel = kernel;
+        kernel.matrix = this;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
@@ -123,6 +124,11 @@ final class CollaborativeString extends AbstractText {
         group.add(new StringEdit.Insert(position + from, new Segment.Text(text.substring(from), attributes)));
     }
 
+    /** Adds an operation of a restore to the undo stacks of the editors, before it is applied. */
+    void recordRestore(Restore restore, StringOperation operation) {
+        recordStep(restore, () -> new Part(operation.revertible()));
+    }
+
     private record Part(Revertible revertible) implements UndoPart {
         @Override
         public @Nullable UndoPart revert() {
@@ -138,6 +144,11 @@ final class CollaborativeString extends AbstractText {
         @Override
         public boolean rolledBack() {
             return revertible.rolledBack;
+        }
+
+        @Override
+        public boolean blocked() {
+            return revertible.undoable().blocked();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +17,16 @@ public final class Revertible {
     @Nullable
     IntervalUndo interval;
     boolean rolledBack;
+    private final Undoable undoable;
 
     Revertible(SharedString string) {
         this.string = string;
+        undoable = new Undoable(ChannelDriver.restores(string));
+    }
+
+    /** Returns its relation to restores. Internal. */
+    public Undoable undoable() {
+        return undoable;
     }
 
     /**
@@ -25,11 +34,11 @@ public final class Revertible {
      * inserts a copy of the removed text unless another client has removed it too, and restores the properties that
      * have not been changed since. Call it only once, unless the new operation is rolled back.
      *
-     * @return the new operation, or null if nothing was left to revert
+     * @return the new operation, or null if nothing was left to revert, for example because a restore has reverted it
      * @throws IllegalStateException if the channel does not accept edits
      */
     public @Nullable Revertible revert() {
-        return string.revert(this);
+        return undoable.blocked() ? null : string.revert(this);
     }
 
     /** Releases what the string keeps for this operation. Afterwards, {@link #revert} does nothing. */

@@ -1,10 +1,13 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.sequence.internal.Positions;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -40,7 +43,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     private final String replica;
     private final List<StringOperation> deferred = new ArrayList<>();
     private int intervalIds;
-    private @Nullable CollaborativeText collaborative;
+    private @Nullable CollaborativeString collaborative;
 
     SharedString(String id, String replica, StringKernel kernel, List<WriteOption> options) {
         super(id, kernel);
@@ -48,6 +51,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         this.positions = kernel.sequence.positions();
         this.replica = replica;
         kernel.options.addAll(options);
+        kernel.string = this;
     }
 
     /**
@@ -339,6 +343,22 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
         return send(operation) ? redo : null;
+    }
+
+    /** Called before an operation of a restore is applied. */
+    void restoring(Restore restore, StringOperation operation) {
+        if (collaborative != null && restore.author.own() && !operation.movesAnchor()) {
+            collaborative.recordRestore(restore, operation);
+        }
+        Tracked doubled = kernel.sequence.reinsertions.doubledBy(restore, operation.edits);
+        if (doubled != null) {
+            restore.author.whenCaughtUp(() -> {
+                StringOperation removal = operation(new ArrayList<>(), null);
+                kernel.revert(List.of(doubled), removal);
+                doubled.release();
+                ChannelDriver.restores(this).repair(() -> send(removal));
+            });
+        }
     }
 
     private void edit(@Nullable SequenceEdit edit) {

@@ -1,11 +1,14 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.Reordering;
@@ -37,6 +40,9 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
     IntSupplier reference = () -> 0;
     /** The sequence number of the last operation of another client that has changed the content. */
     int lastRemote;
+    /** The string that has this kernel. */
+    @Nullable
+    SharedString string;
 
     StringKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -49,6 +55,13 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
 
     @Override
     public StringOperation read(JsonValue contents) throws ProtocolException {
+        StringOperation operation = decode(contents);
+        // Until it is applied, it can be recorded for undo.
+        operation.string = string;
+        return operation;
+    }
+
+    private static StringOperation decode(JsonValue contents) throws ProtocolException {
         JsonObject object = JsonCasts.object(contents, "string operation");
         if (object.get("type") instanceof JsonString type && type.value().equals("act")) {
             return new StringOperation(List.of(), IntervalEdit.read(object));
@@ -70,7 +83,7 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
 
     @Override
     public StringOperation restore(JsonValue contents, int reference) throws ProtocolException {
-        StringOperation operation = read(contents);
+        StringOperation operation = decode(contents);
         operation.reference = reference;
         operation.stored = contents;
         return operation;
@@ -104,6 +117,9 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
     @Override
     public List<StringEvent> local(StringOperation operation) {
         apply(operation);
+        if (operation.revertible != null && operation.reverts != null) {
+            operation.revertible.undoable().reverts(operation.reverts.undoable());
+        }
         return events.end(true);
     }
 
@@ -155,12 +171,30 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
     public List<StringEvent> sequenced(StringOperation operation, OperationContext context, boolean own) {
         if (own) {
             acknowledge(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
+            if (operation.revertible != null) {
+                operation.revertible.undoable().sequenced(context.sequenceNumber());
+            }
         } else {
+            receiving(operation, context.clientId());
             remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
         }
         sequence.advance(context.minimumSequenceNumber());
         return events.end(false);
+    }
+
+    private void receiving(StringOperation operation, String clientId) {
+        if (string != null) {
+            Restores restores = ChannelDriver.restores(string);
+            Restore restore = restores.by(clientId);
+            if (restore != null) {
+                string.restoring(restore, operation);
+            }
+            if (!operation.movesAnchor()) {
+                restores.received(clientId, operation.revertible == null ? null : operation.revertible.undoable());
+            }
+        }
+        operation.string = null;
     }
 
     private void acknowledge(StringOperation operation, String clientId, int reference, int sequenceNumber) {
@@ -180,13 +214,22 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
         if (interval != null) {
             SequenceInterval before = shown(interval);
             intervals.sequenced(interval, sequence.view(clientId, reference));
-            events.intervalChanged(interval.label(), before, shown(interval), false);
+            SequenceInterval after = shown(interval);
+            events.intervalChanged(interval.label(), before, after, false);
+            if (operation.revertible != null && (before != null || after != null)) {
+                operation.revertible.interval = new IntervalUndo(sequence.positions(), interval, before, after);
+            }
         }
         for (int i = 0; i < operation.edits.size(); i++) {
             SequenceEdit edit = operation.relative == null ? operation.edits.get(i)
                     : resolve(operation.relative.get(i), sequence.view(clientId, reference));
             if (!(edit instanceof SequenceEdit.Insert insert && insert.length() == 0)) {
-                sequence.remote(edit, clientId, reference, sequenceNumber);
+                Tracked tracked = null;
+                if (operation.revertible != null) {
+                    tracked = Tracked.remote(sequence, edit, false);
+                    operation.revertible.edits.add(tracked);
+                }
+                sequence.remote(edit, clientId, reference, sequenceNumber, tracked);
             }
         }
     }
@@ -204,6 +247,7 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
         revoke(operation);
         if (operation.revertible != null) {
             operation.revertible.rolledBack = true;
+            operation.revertible.undoable().rolledBack();
         }
         return events.end(true);
     }

@@ -7,7 +7,10 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.TreeChannelType;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.internal.Commit;
 import dev.thalweg.dds.tree.internal.Editor;
 import dev.thalweg.dds.tree.internal.Node;
@@ -171,11 +174,11 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     }
 
     void edit(Listener<Editor> edits) {
-        commit(edits, TreeCommit.Kind.EDIT, () -> {});
+        commit(edits, TreeCommit.Kind.EDIT, null, () -> {});
     }
 
     void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
-        commit(editor -> editor.revert(commit), kind, done);
+        commit(editor -> editor.revert(commit), kind, commit.undoable, done);
     }
 
     void announce(List<TreeEvent> changes) {
@@ -186,7 +189,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return hasListeners();
     }
 
-    private void commit(Listener<Editor> edits, TreeCommit.Kind kind, Runnable done) {
+    private void commit(Listener<Editor> edits, TreeCommit.Kind kind, @Nullable Undoable reverted, Runnable done) {
         if (kernel.editing()) {
             kernel.edit(edits);
             return;
@@ -194,8 +197,12 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         events.beforeEdit();
         Commit commit = kernel.edit(edits);
         done.run();
-        events.afterEdit(commit == null || !commit.revertible() || !hasListeners() ? null
-                : new TreeCommit(this, commit, kind));
+        TreeCommit made = commit == null || !commit.revertible() || !hasListeners() ? null
+                : new TreeCommit(this, commit, kind);
+        if (made != null && reverted != null) {
+            made.undoable().reverts(reverted);
+        }
+        events.afterEdit(made);
     }
 
     private final class Host implements TreeKernel.Host {
@@ -229,6 +236,27 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         @Override
         public void rolledBack() {
             events.afterEdit(null);
+        }
+
+        @Override
+        public void applied(Commit commit, String clientId) {
+            Restores restores = ChannelDriver.restores(SharedTree.this);
+            Restore restore = restores.by(clientId);
+            if (restore != null && commit.revertible()) {
+                TreeCommit recorded = new TreeCommit(SharedTree.this, commit, TreeCommit.Kind.EDIT);
+                restores.record(recorded, clientId);
+                recorded.announced();
+                Listener<Editor> repair = kernel.repair(commit);
+                if (repair != null) {
+                    restore.author.whenCaughtUp(() -> {
+                        // Without a commit for the listeners, no undo stack records it.
+                        events.beforeEdit();
+                        kernel.edit(repair);
+                        events.afterEdit(null);
+                    });
+                }
+            }
+            restores.received(clientId, commit.undoable);
         }
 
         @Override

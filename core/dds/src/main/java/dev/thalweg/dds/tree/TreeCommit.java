@@ -1,5 +1,7 @@
 package dev.thalweg.dds.tree;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.internal.Commit;
 
 /**
@@ -20,6 +22,7 @@ public final class TreeCommit {
     private final SharedTree tree;
     private final Commit commit;
     private final Kind kind;
+    private final Undoable undoable;
     private boolean announced;
     private int retained;
     private int reverts;
@@ -28,6 +31,13 @@ public final class TreeCommit {
         this.tree = tree;
         this.commit = commit;
         this.kind = kind;
+        undoable = new Undoable(ChannelDriver.restores(tree));
+        commit.undoable = undoable;
+    }
+
+    /** Returns its relation to restores. Internal. */
+    public Undoable undoable() {
+        return undoable;
     }
 
     boolean rolledBack() {
@@ -66,14 +76,17 @@ public final class TreeCommit {
 
     /**
      * Makes a new commit with the opposite effect: removes inserted nodes, and puts removed, moved and replaced nodes
-     * back where they were. Changes that other clients have made inside these nodes stay.
+     * back where they were. Changes that other clients have made inside these nodes stay. A node does not return if
+     * the tree has another one with its identifier, and nothing happens if a restore has reverted the commit.
      *
      * @throws IllegalStateException if the commit is not {@link #revertible}, during a transaction, or if the channel
      *                               does not accept edits
      */
     public void revert() {
         requireRevertible();
-        tree.revert(commit, kind == Kind.UNDO ? Kind.REDO : Kind.UNDO, () -> reverts++);
+        if (!undoable.blocked()) {
+            tree.revert(commit, kind == Kind.UNDO ? Kind.REDO : Kind.UNDO, () -> reverts++);
+        }
     }
 
     /** Returns how often the commit was reverted. */

@@ -117,7 +117,7 @@ public final class TreeHistory implements AutoCloseable {
     }
 
     private static @Nullable TreeCommit newest(ArrayDeque<TreeCommit> stack) {
-        while (!stack.isEmpty() && !stack.getLast().revertible()) {
+        while (!stack.isEmpty() && (!stack.getLast().revertible() || stack.getLast().undoable().blocked())) {
             stack.removeLast().release();
         }
         return stack.peekLast();

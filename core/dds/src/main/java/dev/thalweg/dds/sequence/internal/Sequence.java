@@ -28,6 +28,8 @@ public final class Sequence {
     final Window window = new Window();
     final Obliterations obliterations = new Obliterations();
     final Markers markers = new Markers();
+    /** The text that recent undos have brought back. */
+    public final Reinsertions reinsertions = new Reinsertions(this);
     final Compaction compaction;
     final ArrayDeque<Stamp> pending = new ArrayDeque<>();
     /** The number of edits that were sent for the pending stamps. */
@@ -134,6 +136,16 @@ public final class Sequence {
      * @throws IllegalArgumentException if an insertion or obliterate is outside its sender's view
      */
     public void remote(SequenceEdit edit, String clientId, int reference, int sequenceNumber) {
+        remote(edit, clientId, reference, sequenceNumber, null);
+    }
+
+    /**
+     * Does the same for an edit that this client may revert like one of its own.
+     *
+     * @param tracked from {@link Tracked#remote}; receives the shown runs that the edit changes
+     */
+    public void remote(SequenceEdit edit, String clientId, int reference, int sequenceNumber,
+            @Nullable Tracked tracked) {
         Sender sender = window.sender(clientId);
         View view = new View(sender, reference, false, Integer.MAX_VALUE);
         Stamp stamp = new Stamp(edit, reference);
@@ -151,15 +163,26 @@ public final class Sequence {
             if (run.shown > 0) {
                 observer.inserted(RunTree.shownBefore(run), run);
             }
+            if (tracked != null) {
+                tracked.tag(run, run.properties);
+            }
             return;
         }
         stamp.sequenceNumber = sequenceNumber;
         select(edit, view, stamp);
         window.add(stamp, sender, reference, sequenceNumber);
+        if (tracked != null) {
+            tracked.findGap(selection);
+        }
         for (int i = 0; i < selection.size(); i++) {
             Run run = selection.get(i);
-            run.removedByOthers |= !(edit instanceof SequenceEdit.Annotate);
+            JsonObject before = run.properties;
+            Tracked recording = run.shown > 0 ? tracked : null;
+            run.removedByOthers |= recording == null && !(edit instanceof SequenceEdit.Annotate);
             stamp(run, stamp);
+            if (recording != null) {
+                recording.tag(run, before);
+            }
         }
         finishSelection(stamp);
     }

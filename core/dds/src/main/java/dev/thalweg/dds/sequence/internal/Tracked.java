@@ -25,6 +25,7 @@ public final class Tracked extends RunSet {
     Stamp stamp;
     private final Sequence sequence;
     private final SequenceEdit edit;
+    private final boolean behind;
     /*
      * Where removed units return. Their tombstone does not tell: restored units are inserted before all tombstones at
      * their position, also before those of units that were to their left.
@@ -44,13 +45,32 @@ public final class Tracked extends RunSet {
      * @param behind whether removed units return behind those that were inserted at their place since
      */
     public Tracked(Sequence sequence, SequenceEdit edit, boolean behind) {
-        this.sequence = sequence;
-        this.edit = edit;
-        withdrawals = sequence.withdrawals;
+        this(edit, sequence, behind);
         if (edit instanceof SequenceEdit.Remove remove) {
             gap = sequence.positions().gapAnchor(behind ? remove.end() : remove.start(), null, behind);
         } else if (edit instanceof SequenceEdit.Obliterate obliterate) {
             gap = sequence.positions().gapAnchor(obliterate.first() + (obliterate.withFirst() ? 0 : 1), null, false);
+        }
+    }
+
+    private Tracked(SequenceEdit edit, Sequence sequence, boolean behind) {
+        this.sequence = sequence;
+        this.edit = edit;
+        this.behind = behind;
+        withdrawals = sequence.withdrawals;
+    }
+
+    /** Does the same for an edit of another client, whose positions are not those that this client shows. */
+    public static Tracked remote(Sequence sequence, SequenceEdit edit, boolean behind) {
+        return new Tracked(edit, sequence, behind);
+    }
+
+    /** Called with the runs that an edit of another client is about to change, in order. */
+    void findGap(List<Run> runs) {
+        if (!runs.isEmpty() && !(edit instanceof SequenceEdit.Annotate)) {
+            Run nearest = runs.get(behind ? runs.size() - 1 : 0);
+            gap = sequence.positions().gapAnchor(RunTree.shownBefore(nearest) + (behind ? nearest.shown : 0), null,
+                    behind);
         }
     }
 
@@ -99,7 +119,6 @@ public final class Tracked extends RunSet {
             // Units that were removed next to the gap may be back.
             View view = View.before(own);
             Run last = runs.get(runs.size() - 1);
-            boolean behind = gap.forward;
             gap.release();
             gap = sequence.positions().gapAnchor(
                     behind ? RunTree.before(last, view) + last.lengthIn(view) : RunTree.before(runs.get(0), view), view,
@@ -162,6 +181,9 @@ public final class Tracked extends RunSet {
             // The editor of a matrix submits each edit at once, so that its stamp may have expired.
             Run copy = content instanceof Units units ? units.run(0) : null;
             inherit(run, copy == null ? stamp.get(0) : copy);
+            if (copy == null) {
+                sequence.reinsertions.add(run, stamp);
+            }
             restored += run.length;
         }
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,8 @@ public final class Commit {
     /** What undoes it, once that has been asked for. */
     @Nullable
     List<Inverse> inverse;
+    /** Its relation to restores, if the application can undo it. */
+    public @Nullable Undoable undoable;
     /** The order of its revision when it was made. */
     int firstOrder;
     boolean rolledBack;
@@ -72,6 +75,13 @@ public final class Commit {
     /** Returns whether it was taken back before it was sequenced. */
     public boolean rolledBack() {
         return rolledBack;
+    }
+
+    void rollBack() {
+        rolledBack = true;
+        if (undoable != null) {
+            undoable.rolledBack();
+        }
     }
 
     /** Returns whether it is of a kind that can be undone. */

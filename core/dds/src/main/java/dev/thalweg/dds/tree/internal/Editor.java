@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class Editor {
     Commit reverted;
     private final Forest forest;
     private final Contents contents;
+    private final Duplicates duplicates;
     private final Revision revision;
     private final Log log = new Log();
     private final Change draft = new Change();
@@ -30,9 +32,10 @@ public final class Editor {
     private int edits;
     private int depth;
 
-    Editor(Forest forest, Contents contents, Revision revision) {
+    Editor(Forest forest, Contents contents, Duplicates duplicates, Revision revision) {
         this.forest = forest;
         this.contents = contents;
+        this.duplicates = duplicates;
         this.revision = revision;
     }
 
@@ -167,6 +170,12 @@ public final class Editor {
         reverted = commit;
         requireAlone("an edit cannot be undone");
         List<Inverse> steps = commit.droppedAt == Commit.NEVER ? Inverse.of(commit) : List.of();
+        List<Node> returning = new ArrayList<>();
+        for (Inverse inverse : steps) {
+            if (inverse.node() != null && inverse.place() != null && !forest.inDocument(inverse.node())) {
+                returning.add(inverse.node());
+            }
+        }
         for (boolean again = true; again;) {
             back(0, 0, 0, 0, 0);
             for (Inverse inverse : steps) {
@@ -176,9 +185,11 @@ public final class Editor {
             }
             // The old place of a node may have been moved into the node since. The node stays where it is then.
             List<Inverse> possible = new ArrayList<>();
+            Set<Node> doubled = duplicates.among(returning);
             for (Inverse inverse : steps) {
                 Node parent = inverse.node() == null ? null : inverse.node().above();
-                if (parent == null || inverse.node() == null || !inverse.node().contains(parent)) {
+                if (parent == null || inverse.node() == null
+                        || !inverse.node().contains(parent) && !doubled.contains(inverse.node())) {
                     possible.add(inverse);
                 }
             }

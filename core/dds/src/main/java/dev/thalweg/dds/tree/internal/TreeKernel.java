@@ -60,6 +60,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
         /** Called after a rollback has. */
         void rolledBack();
 
+        /** Called for a commit of another client, while the tree shows that client's view with the commit. */
+        void applied(Commit commit, String clientId);
+
         /** Returns the public form of a node. */
         TreeNode wrap(Node node);
     }
@@ -87,6 +90,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
     private final Retention retention;
     private final Repetition repetition;
     private final Contents contents;
+    private final Duplicates duplicates;
     private @Nullable Host host;
     private @Nullable Editor editor;
     private @Nullable StoredSchema watchedSchema;
@@ -115,6 +119,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
         retention = new Retention(timeline);
         repetition = new Repetition(timeline);
         contents = new Contents(forest, revisions);
+        duplicates = new Duplicates(timeline, retention);
     }
 
     /**
@@ -197,6 +202,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
 
     /** Keeps what is needed to undo a commit. */
     public void retain(Commit commit) {
+        commit.firstOrder = commit.firstOrder == 0 ? commit.revision.order : commit.firstOrder;
         Inverse.of(commit);
         retention.retained.add(commit);
     }
@@ -204,6 +210,11 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
     /** Takes back {@link #retain}. */
     public void release(Commit commit) {
         retention.retained.remove(commit);
+    }
+
+    /** See {@link Duplicates#repair}. */
+    public @Nullable Listener<Editor> repair(Commit restore) {
+        return duplicates.repair(restore);
     }
 
     /** Starts to record changes, unless that has been done. */
@@ -256,7 +267,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
         settle();
         tidy();
         Commit commit = new Commit(revisions.generate(), host().reference());
-        Editor running = new Editor(forest, contents, commit.revision);
+        Editor running = new Editor(forest, contents, duplicates, commit.revision);
         editor = running;
         try {
             running.run(edits);
@@ -343,6 +354,9 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
     public List<TreeEvent> sequenced(ChannelOperation operation, OperationContext context, boolean own) {
         Commit commit = own ? commitOf(operation) : null;
         boolean known = commit != null && !commit.stale && commit.sentAs == null;
+        if (commit != null && commit.undoable != null) {
+            commit.undoable.sequenced(context.sequenceNumber());
+        }
         if (known) {
             Commit first = timeline.pending.peekFirst();
             PendingOperations.requireDue(first == null ? null : first.operation, operation);
@@ -364,7 +378,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
         Commit last = timeline.pending.peekLast();
         PendingOperations.requireDue(last == null ? null : last.operation, operation);
         host().changing();
-        timeline.pending.getLast().rolledBack = true;
+        timeline.pending.getLast().rollBack();
         timeline.rollback();
         host().rolledBack();
         return List.of();
@@ -468,6 +482,7 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
             if (settled) {
                 timeline.trim();
                 retention.sweep();
+                duplicates.sweep();
             }
         }
     }
@@ -493,6 +508,10 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
             boolean local = own != null && repetition.identify(own, json, author, reference);
             Commit commit = decode(json, reference, false);
             commit.local = local;
+            if (own == null) {
+                host().applied(commit, context.clientId());
+                duplicates.received(commit);
+            }
             timeline.receive(commit, context.sequenceNumber());
             repetition.keep();
         } catch (ProtocolException e) {

@@ -56,7 +56,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         Commit commit = TreeKernel.commitOf(operation);
         schemaLost |= Commit.changesSchema(commit.changes);
         commit.changes.forEach(change -> Repetition.skipCells(change, anchors));
-        commit.rolledBack = true;
+        commit.rollBack();
         Repetition.discard(commit, null);
     }
 

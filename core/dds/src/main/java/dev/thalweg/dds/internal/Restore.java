@@ -1,0 +1,59 @@
+package dev.thalweg.dds.internal;
+
+import dev.thalweg.dds.OperationContext;
+import org.jspecify.annotations.Nullable;
+
+/** The edits with which the service has given one data structure an earlier state. */
+public final class Restore {
+    /** What the container knows about the client that makes a restore. */
+    public interface Author {
+        /** Returns the sequence number of the earlier state, or 0 if that is unknown. */
+        int point();
+
+        /** Returns whether this client's user has asked for the restore, so that it is a step of the undo stacks. */
+        boolean own();
+
+        /** Returns whether another client belongs to this client's user. */
+        boolean isSameUser(String clientId);
+
+        /** Runs a task outside of messages, once this client is connected and has received all edits, if it may write. */
+        void whenCaughtUp(Runnable task);
+    }
+
+    /** Its client. */
+    public final Author author;
+    /** The id of that client. */
+    public final String clientId;
+    /** The edits after {@code from} and up to {@code to} are those that it has reverted. */
+    final int from;
+    final int to;
+    /** The newest edit that undoes or redoes it. */
+    @Nullable
+    Undoable latest;
+    /** Whether another client of the user may have undone it. */
+    boolean contested;
+
+    Restore(Author author, OperationContext context, int from) {
+        this.author = author;
+        this.from = from;
+        clientId = context.clientId();
+        to = context.referenceSequenceNumber();
+    }
+
+    /** Returns whether the restore has reverted the edit with a sequence number. */
+    public boolean reverts(int sequenceNumber) {
+        return from < sequenceNumber && sequenceNumber <= to;
+    }
+
+    /** Returns whether the restore was made without the edit with a sequence number. */
+    public boolean isConcurrentTo(int sequenceNumber) {
+        return sequenceNumber > to;
+    }
+
+    boolean undone() {
+        while (latest != null && latest.rolledBack) {
+            latest = latest.previous;
+        }
+        return latest != null && latest.undoes;
+    }
+}
