@@ -106,6 +106,7 @@ const sidebar = [
       page("Presence protocol", "specifications/presence"),
       page("Rich text format", "specifications/rich-text"),
       page("Format of comments", "specifications/comments"),
+      page("Undo and restores", "specifications/undo"),
       page("What rules see", "specifications/rules"),
       page("Sync API", "specifications/sync-api"),
       page("Peer protocol", "specifications/peers"),
