@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,9 @@ final class PartAdditions {
     private void on(ContainerEvent event) {
         if (event instanceof ContainerEvent.Closed closed) {
             end(closed.failure());
+        } else if (event instanceof ContainerEvent.Nacked nacked && nacked.nack().type() == Nack.Type.THROTTLING) {
+            // An instance of the previous release may defer a part until the deployment has replaced it.
+            attempts = Math.min(attempts, 2);
         } else if (event instanceof ContainerEvent.ReconnectScheduled scheduled && opening != null
                 && --attempts <= 0) {
             end(container.schema.addsMissing() ? null

@@ -12,6 +12,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.undo.UndoRedoStackManager;
@@ -142,6 +143,20 @@ class MissingPartsTest {
         }
         assertThat(front.rejections).isEqualTo(4);
         assertThat(ada.rejected).isEmpty();
+    }
+
+    @Test
+    void anOpeningDoesNotWaitForAPartThatIsDeferredAgain() {
+        var link = rig.service.link();
+        for (int i = 0; i < 4; i++) {
+            link.refuseNext(Rejections.tryAgain("Not yet", 10));
+        }
+        RecordedOutcome<Container> outcome = new RecordedOutcome<>();
+        Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, SECOND, outcome);
+        rig.service.advance(15_000);
+        assertThat(outcome.get().canEdit("notes")).isFalse();
+        rig.service.advance(120_000);
+        assertThat(outcome.get().canEdit("notes")).isTrue();
     }
 
     @Test
