@@ -11,7 +11,7 @@
   <groupId>org.example</groupId>
   <artifactId>instances</artifactId>
   <version>1</version>
-  <description>The application that SpringInstancesIT starts twice. A project of its own, as those of users are.</description>
+  <description>The applications of SpringInstancesIT and SpringReleasesIT. A project of its own, as those of users are.</description>
 
   <properties>
     <java.version>21</java.version>

@@ -7,15 +7,21 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /** A proxy for a service that can reset all its connections. New connections work again. */
 final class ResettingProxy implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private final int port;
+    private final IntSupplier ports;
 
     ResettingProxy(int port) throws IOException {
-        this.port = port;
+        this(() -> port);
+    }
+
+    /** @param ports returns the port for each new connection */
+    ResettingProxy(IntSupplier ports) throws IOException {
+        this.ports = ports;
         start(this::accept);
     }
 
@@ -46,7 +52,7 @@ final class ResettingProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket near = server.accept();
-                Socket far = new Socket(InetAddress.getLoopbackAddress(), port);
+                Socket far = new Socket(InetAddress.getLoopbackAddress(), ports.getAsInt());
                 near.setTcpNoDelay(true);
                 far.setTcpNoDelay(true);
                 open.add(near);

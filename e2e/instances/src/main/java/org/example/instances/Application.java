@@ -9,6 +9,8 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import java.io.IOException;
+import org.example.releases.Deployment;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -33,7 +35,11 @@ class Application {
         this.revoker = revoker;
     }
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws IOException {
+        if (args.length > 0 && args[0].equals("releases")) {
+            Deployment.run(args);
+            return;
+        }
         SpringApplication.run(Application.class, args);
         System.out.println("Ready");
     }
