@@ -65,7 +65,7 @@ public final class TypeScriptSchema {
     public String text() {
         TypeScriptSource source = new TypeScriptSource();
         TypeScriptCodecs codecs = new TypeScriptCodecs(source);
-        TypeScriptTrees trees = new TypeScriptTrees(source);
+        TypeScriptTrees trees = new TypeScriptTrees(source, release > 0);
         List<String> objects = new ArrayList<>();
         List<String> configurations = new ArrayList<>();
         for (Declarations.Part part : parts) {

@@ -26,14 +26,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeScriptTrees {
     private final TypeScriptSource source;
+    private final boolean tolerant;
     private final Map<String, NodeSchema> nodes = new HashMap<>();
     /* By stored name. */
     private final Map<String, String> classes = new HashMap<>();
     /* By the expression for the scope. */
     private final Map<String, String> factories = new HashMap<>();
 
-    TypeScriptTrees(TypeScriptSource source) {
+    /** @param tolerant whether views stay usable when a later release adds optional fields, as those in Java do */
+    TypeScriptTrees(TypeScriptSource source, boolean tolerant) {
         this.source = source;
+        this.tolerant = tolerant;
     }
 
     /**
@@ -117,7 +120,9 @@ final class TypeScriptTrees {
         String contents = node instanceof NodeSchema.ObjectNode object ? fields(of(type), object, factory, recursive)
                 : allowed(of(type).children().get(0), factory, recursive);
         source.declare("export class " + declared + " extends " + method + (recursive ? "Recursive(" : "(")
-                + TypeScriptSource.quoted(local) + ", " + contents + ") {}");
+                + TypeScriptSource.quoted(local) + ", " + contents
+                + (tolerant && node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
+                + ") {}");
         return declared;
     }
 

@@ -60,6 +60,13 @@ class TypeScriptSchemaTest {
     }
 
     @Test
+    void theClassesOfANumberedReleaseIgnoreLaterFields() {
+        assertThat(TypeScriptSchema.of(TYPE.release(1)).text())
+                .containsOnlyOnce("    notes: sf.array(sf.string),\n}, { allowUnknownOptionalFields: true }) {}");
+        assertThat(TypeScriptSchema.of(TYPE).text()).doesNotContain("allowUnknownOptionalFields");
+    }
+
+    @Test
     void mistakesAreNamed() {
         String name = getClass().getName();
         assertThatThrownBy(() -> TypeScriptSchema.main(name + ".TYPE")).hasMessageContaining("CLASS.FIELD FILE");
