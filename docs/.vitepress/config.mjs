@@ -32,7 +32,7 @@ const sidebar = [
       page("Attachments", "attachments"),
       page("Viewers and lost access", "permissions"),
       page("Rejected edits and locks", "rejected-edits"),
-      page("Change a schema", "schema-changes"),
+      page("Release a new version", "schema-changes"),
       page("Records and JSON in Java", "values"),
       page("One schema for Java and TypeScript", "typescript-schema"),
       page("Test without a server", "testing"),

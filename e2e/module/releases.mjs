@@ -138,4 +138,35 @@ for (const [id, other] of [["edited", first], ["upgraded", second]]) {
 }
 console.log("stale store");
 
+// A viewer of the second release comes first, and a page of the first one stays open.
+{
+    const [earlier, later] = [false, true].map((hasRiver) => {
+        const sf = new SchemaFactory("site");
+        const fields = { name: sf.string, ...(hasRiver && { river: sf.optional(sf.string) }) };
+        return new TreeViewConfiguration({ schema: sf.object("Site", fields, { allowUnknownOptionalFields: true }) });
+    });
+    const id = `parts-${process.pid}`;
+    const client = (mode) => new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket, mode });
+    const old = await client().open(id, { initialObjects: { site: SharedTree } },
+        { initialize: ({ site }) => site.viewWith(earlier).initialize({ name: "Weir" }) });
+    const oldView = old.initialObjects.site.viewWith(earlier, { upgradeOnWrite: true });
+    const grown = { initialObjects: { site: SharedTree, plan: SharedTree } };
+    const viewer = await client("read").open(id, grown, { addMissing: true });
+    const plan = viewer.initialObjects.plan.viewWith(later, { upgradeOnWrite: true });
+    assert.equal(plan.compatibility.canInitialize, true);
+    const added = new Promise((done) => viewer.on("channelAttached", done));
+
+    const editor = await client().open(id, grown, { addMissing: true });
+    opened.push(old, viewer, editor);
+    await added;
+    editor.initialObjects.plan.viewWith(later).initialize({ name: "Dam" });
+    editor.initialObjects.site.viewWith(later, { upgradeOnWrite: true }).root.river = "Aare";
+    const sites = [old, viewer, editor].map((document) => ({ document, tree: document.initialObjects.site }));
+    await settled(...sites);
+    oldView.root.name = "Lock";
+    await settled(...sites);
+    assert.deepEqual([plain(plan.root), sites[1].tree.toJson()], [{ name: "Dam" }, { name: "Lock", river: "Aare" }]);
+}
+console.log("added parts and fields");
+
 await Promise.all(opened.map((document) => document.close()));

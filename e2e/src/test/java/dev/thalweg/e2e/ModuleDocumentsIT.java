@@ -78,7 +78,7 @@ class ModuleDocumentsIT {
     @Test
     void releasesOfAnApplicationFollowEachOther(@TempDir Path folder) throws Exception {
         assertThat(run("releases.mjs", "thalweg-full.js", folder.toString())).containsExactly("added types",
-                "older schema", "first write", "stale store");
+                "older schema", "first write", "stale store", "added parts and fields");
     }
 
     @Test

@@ -45,6 +45,10 @@ class MigrationTest {
 
     record Site(String name, Optional<String> river) {}
 
+    interface Third {
+        record Site(Optional<String> name) {}
+    }
+
     @TempDir
     Path folder;
 
@@ -184,6 +188,31 @@ class MigrationTest {
             assertThat(get(backend.<TypedTree<Site>, String>read("site", second, tree -> tree.tree().schema().toString())))
                     .contains("river");
             assertThat(get(backend.migrate(upgrade)).unchanged()).isOne();
+        }
+    }
+
+    @Test
+    void movesAFieldIntoAnAddedTreeUnderARule() throws Exception {
+        record Trees(TypedTree<Third.Site> site, TypedTree<First.Site> label) {}
+        DocumentType<Trees> third = DocumentType.of(parts -> new Trees(
+                parts.tree("site", TreeTypes.of("survey", Third.Site.class)),
+                parts.tree("label", TreeTypes.of("label", First.Site.class)))).addMissing();
+        var rule = EditRule.of(third, id -> true, edit -> {}).acceptUpgrades();
+        try (EmbeddedService service = inMemory().rule(rule).start()) {
+            ThalwegClient backend = service.client("backend");
+            get(backend.open("site", DocumentType.of(parts -> parts.tree("site",
+                    TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir")))).close();
+            MigrationProgress result = get(backend.migrate(Migration.of("label", third, id -> true, (id, trees) -> {
+                trees.site().upgradeSchema();
+                if (!trees.label().tree().initialized()) {
+                    trees.label().initialize(new First.Site(trees.site().root().value().name().orElseThrow()));
+                    trees.site().root().update(site -> new Third.Site(Optional.empty()));
+                }
+            })));
+            assertThat(result.failed()).isEmpty();
+            assertThat(get(backend.<Trees, List<?>>read("site", third,
+                    trees -> List.of(trees.site().root().value(), trees.label().root().value()))))
+                    .isEqualTo(List.of(new Third.Site(Optional.empty()), new First.Site("Weir")));
         }
     }
 
