@@ -17,6 +17,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.EditRule;
+import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.util.List;
@@ -46,7 +47,7 @@ class RejectedEditsIT {
     @BeforeAll
     static void start() throws Exception {
         service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0)
-                .rule(EditRule.of(TYPE, id -> !id.equals("request"), edit -> {
+                .rule(EditRule.of(TYPE, id -> !id.equals("request") && !id.equals("inventory"), edit -> {
                     if (edit.after().getText().contains("secret")) {
                         edit.reject(REASON);
                     }
@@ -57,6 +58,14 @@ class RejectedEditsIT {
                                 throw new IllegalStateException("a rule that fails");
                             }
                         }))
+                .rule(EditRule.of(DocumentType.of(parts -> parts.map("stock", Codecs.NUMBER)).release(1),
+                        "inventory"::equals, edit -> edit.changed("stock", Double.class).forEach(entry -> {
+                            if (entry.after() < 0) {
+                                edit.reject("A stock is not negative");
+                            } else if (entry.id().equals("counted") && edit.concurrent()) {
+                                edit.reject("counted", "outdated", "Please count again");
+                            }
+                        })))
                 .start();
     }
 
@@ -151,6 +160,13 @@ class RejectedEditsIT {
                 token("request", List.of(Scopes.READ, Scopes.MANAGE)),
                 token("request", List.of(Scopes.READ, "part:write:comments"))).folder(Samples.install("e2e/react"))
                 .run().lines()).containsExactly("parts", "rejected", "deferred", "locked", "discarded");
+    }
+
+    @Test
+    void pagesSendWhatRulesNeedAndGetFieldsAndCodes() throws Exception {
+        assertThat(ProcessCommand.of("node", "--preserve-symlinks", "rules.mjs", service.address(), "inventory",
+                token("inventory", Scopes.ALL)).folder(Samples.install("e2e/react")).run().lines())
+                .containsExactly("labels", "concurrent", "release");
     }
 
     private static String token(String documentId, List<String> scopes) {
