@@ -60,6 +60,11 @@ public final class DocumentType<T> {
             }
 
             @Override
+            public @Nullable String identifier(TreeType<?> type) {
+                return type.identifier();
+            }
+
+            @Override
             public @Nullable TreeType<?> variant(TreeType<?> type, TreeNode node) {
                 return type.variant(node);
             }

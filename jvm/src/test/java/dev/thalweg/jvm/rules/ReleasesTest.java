@@ -13,6 +13,7 @@ import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TypeScriptSchema;
+import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
@@ -157,6 +158,17 @@ class ReleasesTest {
 
         assertThat(rejections).extracting(RejectedEdit::field, RejectedEdit::code)
                 .containsExactly(tuple("trip.end", "invalid-value"), tuple("trip.start", "invalid-value"));
+    }
+
+    @Test
+    void theRuleForCommentsRejectsForEveryRelease() throws Exception {
+        create("2031-03-01", "2031-03-04");
+        service.rule(EditRule.of(STRICT, id -> true, edit -> {})).rule(Comments.rule("comments", id -> true));
+
+        edit(DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE)).addMissing().release(3),
+                comments -> comments.set("no/comment", JsonValue.of(1)));
+
+        assertThat(rejections).hasSize(1);
     }
 
     @Test

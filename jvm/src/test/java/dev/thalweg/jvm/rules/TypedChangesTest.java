@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
@@ -70,6 +74,21 @@ class TypedChangesTest {
             kanban.cards(1).add(Card.of("c", 3));
         }, edit -> values(edit.changed(Card.class, "points", Integer.class)));
         assertThat(seen).containsExactlyInAnyOrder("a: 1 -> 8", "b: 2 -> null", "c: null -> 3");
+    }
+
+    @Test
+    void aNodeWithAnotherIdentifierIsRemovedAndAddedAlsoIfTheSchemaHasNone() throws Exception {
+        seen(kanban -> {
+            SharedTree tree = kanban.tree().tree();
+            Map<String, NodeSchema> nodes = new HashMap<>(tree.schema().nodes());
+            var fields = new HashMap<>(((NodeSchema.ObjectNode) nodes.get("kanban.Card")).fields());
+            fields.put("id", FieldSchema.required(TreeSchema.STRING));
+            nodes.put("kanban.Card", new NodeSchema.ObjectNode(fields));
+            tree.upgradeSchema(new TreeSchema(tree.schema().root(), nodes));
+        }, Edit::userId);
+        List<String> seen = seen(kanban -> kanban.cards(0).get(0).set("id", "z"),
+                edit -> values(edit.changed(Card.class, "points", Integer.class)));
+        assertThat(seen).containsExactly("a: 1 -> null", "z: null -> 1");
     }
 
     @Test

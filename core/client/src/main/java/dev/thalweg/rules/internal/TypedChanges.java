@@ -70,7 +70,11 @@ final class TypedChanges {
             for (EditedTree.Pair pair : types.root(part) == null ? List.<EditedTree.Pair>of() : tree.pairs()) {
                 State<N> before = state(part, pair.before(), nodes);
                 State<N> after = state(part, pair.after(), nodes);
-                if (before != null || after != null) {
+                if (before != null && after != null && !Objects.equals(before.id(), after.id())) {
+                    // A rule that protects an identifier must see the node under the old and under the new one.
+                    found.add(new ChangedNode<>(part, before.id(), before, null, false, tree.edited));
+                    found.add(new ChangedNode<>(part, after.id(), null, after, false, tree.edited));
+                } else if (before != null || after != null) {
                     found.add(new ChangedNode<>(part, (after != null ? after : Objects.requireNonNull(before)).id(),
                             before, after, pair.moved(), tree.edited));
                 }
@@ -163,7 +167,10 @@ final class TypedChanges {
 
         @Override
         public @Nullable String id() {
-            return node().identifier();
+            // Unlike the stored schema, the rule's type cannot be changed by the author.
+            NodeAt node = node();
+            String key = Declarations.get().identifier(type);
+            return key == null ? node.identifier() : read(key, String.class);
         }
 
         @Override

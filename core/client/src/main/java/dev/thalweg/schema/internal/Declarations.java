@@ -53,6 +53,9 @@ public abstract class Declarations {
     /** Returns the class of the values of a tree type. */
     public abstract Class<?> values(TreeType<?> type);
 
+    /** Returns the key of the first identifier field of a tree type, or null. */
+    public abstract @Nullable String identifier(TreeType<?> type);
+
     /** Returns the type that is no union and represents a node, or null if there is none. */
     public abstract @Nullable TreeType<?> variant(TreeType<?> type, TreeNode node);
 
