@@ -285,9 +285,11 @@ test("initial content appears once if a release writes it, too", () => {
     assertDocument(current.readDocument(ada, schema), content);
 });
 
-test("a text that a release has stored is shown as it was", () => {
-    const { stored, shown } = JSON.parse(readFileSync(new URL("../released/data/a47e5cbc/editors/tiptap.json", import.meta.url), "utf8"));
-    const text = new TextDocument("ada");
-    text.collaborative().apply(stored);
-    assertDocument(new Editor({ text }).doc, schema.nodeFromJSON(shown));
-});
+for (const release of ["a47e5cbc", "58de32c2"]) {
+    test(`a text that release ${release} has stored is shown as it was`, () => {
+        const { stored, shown } = JSON.parse(readFileSync(new URL(`../released/data/${release}/editors/tiptap.json`, import.meta.url), "utf8"));
+        const text = new TextDocument("ada");
+        text.collaborative().apply(stored);
+        assertDocument(new Editor({ text }).doc, schema.nodeFromJSON(shown));
+    });
+}

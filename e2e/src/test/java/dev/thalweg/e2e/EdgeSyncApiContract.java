@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the adapters for Cloudflare and Deno have in common beyond the sync API: their options, limits and methods. */
 abstract class EdgeSyncApiContract extends SyncApiContract {
-    /** Returns the name of the archive with what the release a47e5cbc has stored in this runtime. */
+    /** Returns the name of the archive with what a release has stored in this runtime. */
     abstract String releasedData();
 
     /** Returns what the test's service has counted since it was started, by name. */
@@ -32,8 +32,14 @@ abstract class EdgeSyncApiContract extends SyncApiContract {
 
     @Test
     void continuesTheDocumentsOfARelease(@TempDir Path data) throws Exception {
+        // It has a snapshot, later records, and one of them in several parts.
+        continueReleased("a47e5cbc", "Log 🛶 " + "0123456789".repeat(101), data);
+    }
+
+    /** Expects the text that a release has stored, and edits it across a restart. */
+    void continueReleased(String release, String stored, Path data) throws Exception {
         try (FileSystem archive = FileSystems.newFileSystem(
-                Path.of(System.getProperty("thalweg.root"), "e2e/released/data/a47e5cbc/edge", releasedData()));
+                Path.of(System.getProperty("thalweg.root"), "e2e/released/data", release, "edge", releasedData()));
                 Stream<Path> files = Files.walk(archive.getPath("/"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = data.resolve(file.toString().substring(1));
@@ -41,8 +47,6 @@ abstract class EdgeSyncApiContract extends SyncApiContract {
                 Files.copy(file, copy);
             }
         }
-        // It has a snapshot, later records, and one of them in several parts.
-        String stored = "Log 🛶 " + "0123456789".repeat(101);
         try (SyncProcess process = start(data)) {
             ThalwegClient ada = client(process, "Ada");
             assertThat(get(ada.openText("released-deleted")).<String>read(RichText::text)).isEmpty();

@@ -11,10 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The test programs that release d129ae21 had for its ES modules run unchanged with those of this build, and its client
- * works with this build's service and client.
+ * The test programs that release d129ae21 had for its ES modules run unchanged with those of this build, and the
+ * clients of releases work with this build's service and client.
  */
 @Tag("interop")
 class ReleasedProgramsIT {
@@ -32,9 +34,11 @@ class ReleasedProgramsIT {
         }
     }
 
-    @Test
-    void releasedAndCurrentClientsEditOneText(@TempDir Path folder, @TempDir Path released) throws Exception {
-        try (FileSystem archive = FileSystems.newFileSystem(ROOT.resolve("e2e/released/clients/d129ae21.zip"))) {
+    @ParameterizedTest
+    @CsvSource({"d129ae21.zip, text", "58de32c2.zip, binary"})
+    void releasedAndCurrentClientsEditOneText(String client, String messages, @TempDir Path folder,
+            @TempDir Path released) throws Exception {
+        try (FileSystem archive = FileSystems.newFileSystem(ROOT.resolve("e2e/released/clients").resolve(client))) {
             for (String name : List.of("package.json", "thalweg-local.js", "local.js")) {
                 Files.copy(archive.getPath(name), released.resolve(name));
             }
@@ -43,7 +47,7 @@ class ReleasedProgramsIT {
         try (ServiceProcess service = ServiceProcess.start(folder)) {
             assertThat(ProcessCommand.of("node", "e2e/released/together.mjs", "web/target/module", released.toString(),
                     service.address(""), project).folder(ROOT).run().lines())
-                    .containsExactly("released: text", "current: binary", "text-only socket: text");
+                    .containsExactly("released: " + messages, "current: binary", "text-only socket: text");
         }
     }
 

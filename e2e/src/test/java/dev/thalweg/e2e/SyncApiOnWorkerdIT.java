@@ -11,6 +11,7 @@ import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.schema.Codecs;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,12 @@ class SyncApiOnWorkerdIT extends EdgeSyncApiContract {
     @Override
     String releasedData() {
         return "cloudflare.zip";
+    }
+
+    @Test
+    void continuesAReleasedDocumentWhoseLastRecordsAreInItsHead(@TempDir Path data) throws Exception {
+        // The digits do not compress, so the first records are in a batch.
+        continueReleased("58de32c2", "Log 🛶 " + BigInteger.valueOf(7).pow(30_000), data);
     }
 
     @Test

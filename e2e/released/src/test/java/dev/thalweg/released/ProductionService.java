@@ -37,7 +37,9 @@ final class ProductionService implements AutoCloseable {
 
     /** Runs a command such as {@code import}, and expects it to succeed. */
     static void run(Path folder, String... arguments) throws IOException, InterruptedException {
-        Process process = command(folder, arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        ProcessBuilder command = command(folder, arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        command.environment().put("THALWEG_DATABASE_USER", "postgres");
+        Process process = command.start();
         try {
             assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(folder.resolve("service.log"))).isZero();

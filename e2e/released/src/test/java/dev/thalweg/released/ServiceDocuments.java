@@ -58,9 +58,13 @@ final class ServiceDocuments {
 
     private ServiceDocuments() {}
 
-    /** Returns the contents of a service document, or of a local-first one. */
+    /** Returns the contents of a service document or of a local-first one, or the calls of a projection. */
     static JsonValue read(String address, JsonObject entry) throws Exception {
-        return entry.has("structures") ? document(address, entry) : events(address, entry);
+        return switch (String.valueOf(entry.optionalString("kind"))) {
+            case "review" -> StoredReview.read(address, entry);
+            case "projection" -> StoredReview.project(address, entry);
+            default -> entry.has("structures") ? document(address, entry) : events(address, entry);
+        };
     }
 
     /** Returns a token for the document of an entry. */

@@ -22,11 +22,18 @@ import dev.thalweg.crdt.PNCounterMap;
 import dev.thalweg.crdt.RWSet;
 import dev.thalweg.crdt.TwoPhaseSet;
 import dev.thalweg.crdt.VersionVector;
+import dev.thalweg.eventgraph.RichText;
+import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.eventgraph.TextHistory;
 import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.TextEdit;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +46,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Event files, lattices, journals and embedded services that releases wrote, read completely. */
+/** Event files, lattices, journals, stores and embedded services that releases wrote, read completely. */
 class StoredDataTest {
     private static EmbeddedPostgres server;
 
@@ -76,6 +83,9 @@ class StoredDataTest {
             case "event message" -> StoredEvents.read(Files.readAllBytes(release.resolve(entry.string("to"))),
                     Files.readAllBytes(file));
             case "embedded service" -> StoredEmbedded.read(Release.copy(file, directory), entry);
+            case "garbage" -> StoredReview.garbage(Release.copy(file, directory), entry);
+            case "permit" -> StoredPermit.read(Release.copy(file, directory), entry);
+            case "rich text" -> richText(((JsonObject) JsonValue.parse(Files.readString(file))).array("stored"));
             case "node" -> StoredJournal.node(Release.copy(file, directory), entry);
             default -> {
                 try (StoredJournal journal = StoredJournal.open(file, directory, server)) {
@@ -83,6 +93,18 @@ class StoredDataTest {
                 }
             }
         };
+    }
+
+    private static JsonValue richText(JsonArray stored) throws ProtocolException {
+        List<TextEdit> insertions = new ArrayList<>();
+        for (JsonValue value : stored.values()) {
+            JsonObject insertion = (JsonObject) value;
+            insertions.add(new TextEdit.Insert(insertion.string("insert"),
+                    insertion.has("attributes") ? insertion.object("attributes") : JsonObject.EMPTY));
+        }
+        CollaborativeText text = new RichText(new TextHistory(new TextDocument("ada"))).collaborative();
+        text.apply(insertions);
+        return RichTexts.read(text).toJson();
     }
 
     private static JsonValue lattice(String type, byte[] bytes) throws ProtocolException {

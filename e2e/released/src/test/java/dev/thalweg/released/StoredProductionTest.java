@@ -44,11 +44,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StoredProductionTest {
     private static final long LIMIT_SECONDS = 60;
-    /** Times after which something expires or is deleted, by table. */
+    /** Times after which something expires, is deleted or is due, by table. */
     private static final Map<String, List<String>> TIMES = Map.of("account_session", List.of("expires"),
             "account_invitation", List.of("expires"), "account_webhook", List.of("former_expires", "failing"),
             "account_webhook_delivery", List.of("created", "finished"), "account_secret", List.of("expires"),
-            "account_document_invitation", List.of("expires"));
+            "account_document_invitation", List.of("expires"), "feed", List.of("mark"), "feed_entry",
+            List.of("mark", "since", "handled"));
 
     private record Delivery(Headers headers, String body) {}
 
@@ -116,9 +117,16 @@ class StoredProductionTest {
             place = folder.resolve("restored").toString();
         }
         // Before this build migrates the tables, so that they are those of the release.
+        long ageMillis = System.currentTimeMillis() - Long.parseLong(stored.string("written"));
         try (Connection accounts = sqlite ? DriverManager.getConnection("jdbc:sqlite:" + place + "/accounts.sqlite")
                 : DriverManager.getConnection(place + "?currentSchema=thalweg", "postgres", "")) {
-            makeCurrent(accounts, System.currentTimeMillis() - Long.parseLong(stored.string("written")));
+            moveTimes(accounts, ageMillis);
+            redirectWebhooks(accounts);
+        }
+        if (sqlite) {
+            try (Connection documents = DriverManager.getConnection("jdbc:sqlite:" + place + "/documents.sqlite")) {
+                moveTimes(documents, ageMillis);
+            }
         }
         for (JsonObject entry : objects(stored.array("entries"))) {
             if (entry.has("import")) {
@@ -143,12 +151,12 @@ class StoredProductionTest {
         return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres";
     }
 
-    /** Makes the result independent of today's date, and sends webhooks to this test. */
-    private void makeCurrent(Connection accounts, long ageMillis) throws SQLException {
-        try (Statement statement = accounts.createStatement()) {
+    /** Makes the result independent of today's date. */
+    private static void moveTimes(Connection database, long ageMillis) throws SQLException {
+        try (Statement statement = database.createStatement()) {
             for (Map.Entry<String, List<String>> table : TIMES.entrySet()) {
                 // An earlier release lacks some of them.
-                try (ResultSet found = accounts.getMetaData().getTables(null, null, table.getKey(), null)) {
+                try (ResultSet found = database.getMetaData().getTables(null, null, table.getKey(), null)) {
                     if (!found.next()) {
                         continue;
                     }
@@ -157,6 +165,11 @@ class StoredProductionTest {
                     statement.execute("UPDATE %s SET %s = %<s + %s".formatted(table.getKey(), column, ageMillis));
                 }
             }
+        }
+    }
+
+    private void redirectWebhooks(Connection accounts) throws SQLException {
+        try (Statement statement = accounts.createStatement()) {
             statement.execute("UPDATE account_webhook_delivery SET next_attempt = 1 WHERE next_attempt IS NOT NULL");
             statement.execute("UPDATE account_webhook SET url = '" + receiver + "'");
         }
