@@ -59,21 +59,23 @@ final class BlockMatch {
 
     /* The formatting of a block does not count, but its row and column do, and the attributes of images and mentions. */
     private int id(Characters text, int from, int to) {
-        StringBuilder words = new StringBuilder();
+        List<Integer> units = new ArrayList<>();
+        boolean hasWords = false;
         List<Object> key = new ArrayList<>();
         for (int i = from; i < to; i++) {
-            if (text.content(i) < 0 || text.markerId(i) != null) {
+            if (text.markerId(i) != null) {
                 key.add(List.of(i - from, text.identity(i)));
             }
-            words.append((char) Math.max(0, text.content(i)));
-            if (text.content(i) == Characters.MARKER) {
+            units.add(text.content(i));
+            hasWords |= !text.isMarker(i) && text.content(i) > ' ';
+            if (text.isMarker(i)) {
                 describe(text.properties(i), !text.beginsBlock(i) || to - from <= 2, key);
             }
         }
-        if (key.isEmpty() && words.chars().allMatch(unit -> unit == Characters.MARKER || unit <= ' ')) {
+        if (key.isEmpty() && !hasWords) {
             return --blank;
         }
-        key.add(words.toString());
+        key.add(units);
         return ids.computeIfAbsent(key, absent -> ids.size());
     }
 

@@ -57,12 +57,21 @@ final class Characters {
         return Arrays.asList(content[position], markerId(position));
     }
 
+    /** Returns whether a position has one of Fluid's markers, or the character that stands for one. */
+    boolean isMarker(int position) {
+        return content[position] < 0 || content[position] == MARKER;
+    }
+
     boolean beginsBlock(int position) {
-        return content[position] == MARKER && properties[position].get("$block") instanceof JsonString;
+        return isMarker(position) && properties[position].get("$block") instanceof JsonString;
     }
 
     boolean endsBlock(int position) {
         return content[position] == '\n';
+    }
+
+    boolean isDelimiter(int position) {
+        return beginsBlock(position) || endsBlock(position);
     }
 
     boolean hasBlocks() {

@@ -77,9 +77,10 @@ final class KeptText {
         }
         // The marker before the gap belongs to that text unless both states have a later one.
         int before = gap.from() > 0 && earlier.beginsBlock(gap.from() - 1) ? 1 : 0;
-        int marker = last(gap.from() - before, gap.to(), earlier::beginsBlock);
-        int other = last(gap.otherFrom() - before, gap.otherTo(), present::beginsBlock);
-        if (marker >= 0 && other >= 0 && Objects.equals(earlier.markerId(marker), present.markerId(other))) {
+        int marker = last(gap.from() - before, gap.to(), earlier::isDelimiter);
+        int other = last(gap.otherFrom() - before, gap.otherTo(), present::isDelimiter);
+        if (marker >= 0 && other >= 0 && earlier.beginsBlock(marker) && present.beginsBlock(other)
+                && Objects.equals(earlier.markerId(marker), present.markerId(other))) {
             if (marker < gap.from() || other < gap.otherFrom()) {
                 kept[gap.from() - 1] = Alignment.NONE;
             }
@@ -89,9 +90,9 @@ final class KeptText {
 
     /* The line feeds that end the block before the gap in both states are the same. */
     private void alignEnd(Gap gap) {
-        int end = first(gap.from(), gap.to(), earlier::endsBlock);
-        int other = first(gap.otherFrom(), gap.otherTo(), present::endsBlock);
-        if (gap.from() > 0 && end >= 0 && other >= 0
+        int end = first(gap.from(), gap.to(), earlier::isDelimiter);
+        int other = first(gap.otherFrom(), gap.otherTo(), present::isDelimiter);
+        if (gap.from() > 0 && end >= 0 && other >= 0 && earlier.endsBlock(end) && present.endsBlock(other)
                 && Objects.equals(earlier.markerId(end), present.markerId(other))) {
             kept[end] = other;
         }
