@@ -108,6 +108,7 @@ const sidebar = [
       page("Format of comments", "specifications/comments"),
       page("Undo and restores", "specifications/undo"),
       page("What rules see", "specifications/rules"),
+      page("Details of the history", "specifications/history"),
       page("Sync API", "specifications/sync-api"),
       page("Peer protocol", "specifications/peers"),
       page("File format", "specifications/event-file"),
