@@ -128,6 +128,15 @@ class ConnectTest extends OneDocument {
     }
 
     @Test
+    void rejectsTheTypeOfClientThatRestoresWaitFor() throws Exception {
+        try (RawClient client = RawClient.open(server)) {
+            client.connect(document, "write", TestTokens.of(document, Scopes.ALL), true, "restore");
+            assertThat(((JsonObject) client.await("connect_document_error").get(1)).string("message"))
+                    .isEqualTo("The client type 'restore' is reserved for the service");
+        }
+    }
+
+    @Test
     void rejectsASecondDocumentOnOneConnection() throws Exception {
         try (RawClient client = RawClient.write(server, document)) {
             client.connect(document, "write", TestTokens.of(document, Scopes.ALL), true, null);

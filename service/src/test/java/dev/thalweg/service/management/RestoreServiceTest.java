@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonValue;
@@ -21,8 +22,11 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +90,28 @@ class RestoreServiceTest {
             EditingPeriod latest = get(viewer.history("trip")).periods().getFirst();
             assertThat(latest.restore()).isTrue();
             assertThat(latest.sequenceNumber()).isEqualTo(result.sequenceNumber());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void restoresThroughTwoNodesTakeEffectOneAfterTheOther() throws Exception {
+        DocumentType<SharedCounter> type = DocumentType.of(parts -> parts.object("boats", SharedCounter.TYPE));
+        Supplier<EmbeddedService.Builder> builders = Setting.POSTGRESQL_EMBEDDED.builders(folder);
+        try (EmbeddedService first = builders.get().cluster("127.0.0.1", ChildProcess.freePort()).start();
+                EmbeddedService second = builders.get().cluster("127.0.0.1", ChildProcess.freePort()).start();
+                ThalwegClient here = remote(first.address(), "ada", MANAGER);
+                ThalwegClient there = remote(second.address(), "bob", MANAGER)) {
+            SharedDocument<SharedCounter> fleet = get(here.open("fleet", type, boats -> boats.increment(2)));
+            for (int round = 0; round < 10; round++) {
+                fleet.edit(boats -> boats.increment(5));
+                get(fleet.synced());
+                for (var restore : List.of(here.restore("fleet", 0), there.restore("fleet", 0))) {
+                    int after = get(restore).sequenceNumber();
+                    until(() -> fleet.sequenceNumber() >= after);
+                }
+                assertThat(fleet.<Long>read(SharedCounter::value)).isEqualTo(2);
+            }
         }
     }
 

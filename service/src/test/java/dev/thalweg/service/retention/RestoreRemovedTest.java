@@ -15,15 +15,16 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.SqliteStore;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.service.retention.internal.Pause;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,10 +56,17 @@ class RestoreRemovedTest {
 
     @Test
     void aNamedVersionComesBackAfterGarbageCollectionAndRetention() throws Exception {
-        Supplier<EmbeddedService.Builder> builders = () -> EmbeddedService.builder()
-                .tenant("acme", "0123456789abcdef0123456789abcdef").port(0)
-                .folder(folder)
-                .settings(settings -> settings.withLimits(settings.limits().with(Limit.SUMMARY_IDLE_TIME, 20)));
+        collectAndRestore(new Place.Folder(folder));
+    }
+
+    @Test
+    @Tag("slow")
+    void alsoInPostgresql() throws Exception {
+        collectAndRestore(new Place.Database(TestDatabase.create()));
+    }
+
+    private static void collectAndRestore(Place place) throws Exception {
+        Supplier<EmbeddedService.Builder> builders = () -> VersionedPlan.at(place);
         Handle photo;
         NamedVersion version;
         JsonObject named;
@@ -79,11 +88,9 @@ class RestoreRemovedTest {
                     () -> get(ada.read("trip", TYPE, container -> container.resolve(notes) instanceof Resolved.Missing
                             && container.resolve(photo) instanceof Resolved.Missing)));
         }
-        try (SqliteStore store = SqliteStore.open(folder)) {
-            var unused = new DocumentCleaner(store, Duration.ofDays(1), new Pause())
-                    .clean(new DocumentKey("acme", "trip"), System.currentTimeMillis() + 1e10);
-        }
         try (EmbeddedService service = builders.get().start(); ThalwegClient ada = service.client("ada")) {
+            var unused = new DocumentCleaner((ManagedStore) service.server().replicas().store(), Duration.ofDays(1),
+                    new Pause()).clean(new DocumentKey("acme", "trip"), System.currentTimeMillis() + 1e10);
             assertThatThrownBy(() -> get(ada.restore("trip", version.sequenceNumber() + 1)))
                     .hasMessageContaining("has been deleted");
             assertThat(get(ada.restore("trip", version.sequenceNumber())).omitted()).isEmpty();
