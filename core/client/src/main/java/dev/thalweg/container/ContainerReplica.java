@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.Replica.Problem.Kind;
 import dev.thalweg.container.internal.ReplicaParts;
+import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.container.internal.ReplicaSummaries;
 import dev.thalweg.dds.OperationContext;
@@ -86,6 +87,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     @Override
     public ReplicaSummaries summaries() {
         return new ContainerSummaries(container, base, garbage);
+    }
+
+    @Override
+    public ReplicaPast past() {
+        return new ContainerPast(this);
     }
 
     @Override

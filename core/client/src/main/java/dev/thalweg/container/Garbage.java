@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +66,7 @@ final class Garbage implements Replica.Observer {
         Set<String> expired = references.unreached();
         for (String id : unreferenced) {
             if (expired.contains(id)) {
-                since.remove(id);
-                removed.addAll(references.remove(id));
+                remove(references, id);
             } else if (since.getOrDefault(id, now) + afterMillis <= now) {
                 // It waits for a younger one. Otherwise a collection would be due all the time until then.
                 since.put(id, now);
@@ -74,6 +74,12 @@ final class Garbage implements Replica.Observer {
         }
         complete = true;
         return expired.size();
+    }
+
+    /** Removes a structure or an attachment that a search has not reached. */
+    void remove(References references, String id) {
+        since.remove(id);
+        removed.addAll(references.remove(id));
     }
 
     /** Returns the paths of the removed structures and attachments. */
@@ -103,11 +109,16 @@ final class Garbage implements Replica.Observer {
     public void before(Replica.Operation operation) {
         complete = false;
         if (!since.isEmpty()) {
-            // A client that edits a structure has its handle, perhaps from outside the document.
-            References.mentions(target(operation) + " " + operation.envelope().toJson(), since::remove);
-            if (operation.metadata().get("blobId") instanceof JsonString blob) {
-                since.remove(blob.value());
-            }
+            uses(operation, since::remove);
+        }
+    }
+
+    /** Passes on what can be the id of a structure or an attachment that an operation edits or refers to. */
+    static void uses(Replica.Operation operation, Consumer<String> ids) {
+        // A client that edits a structure has its handle, perhaps from outside the document.
+        References.mentions(target(operation) + " " + operation.envelope().toJson(), ids);
+        if (operation.metadata().get("blobId") instanceof JsonString blob) {
+            ids.accept(blob.value());
         }
     }
 

@@ -135,8 +135,8 @@ final class References {
             Channel channel = unread.remove();
             if (channel.object() instanceof SharedMap map) {
                 // A comment names its text by a path, but must not keep it.
-                map.forEach((key, value) -> mentions(
-                        key + " " + StoredComments.without(key, value, List.of("text")).toJson(), this::found));
+                map.forEach((key, value) -> mentions(key + " " + StoredComments.without(value, "text").toJson(),
+                        this::found));
             } else {
                 read(SummaryWriter.changed(channel));
             }

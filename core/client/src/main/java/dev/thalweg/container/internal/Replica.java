@@ -198,6 +198,9 @@ public interface Replica {
     /** Returns the means to write and check summaries. */
     ReplicaSummaries summaries();
 
+    /** Returns the means to write this state without what was deleted before it. */
+    ReplicaPast past();
+
     /** Returns the means to restore this state. */
     ReplicaParts parts();
 

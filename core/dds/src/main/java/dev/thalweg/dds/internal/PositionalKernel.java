@@ -25,6 +25,12 @@ public interface PositionalKernel {
     boolean forgetEdits(int minimumSequenceNumber);
 
     /**
+     * Forgets the edits up to a sequence number, also if there are later ones. No further operation may refer to an
+     * earlier state. A kernel that does so when it prepares a summary need not implement this.
+     */
+    default void forgetEditsUntil(int sequenceNumber) {}
+
+    /**
      * From now on, also resubmits the edits of content that a later pending edit removes. A store has only what is
      * resubmitted, and the service may reject the removal.
      */

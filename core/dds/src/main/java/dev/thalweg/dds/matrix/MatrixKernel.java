@@ -362,6 +362,11 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
     }
 
     @Override
+    public void forgetEditsUntil(int sequenceNumber) {
+        advance(sequenceNumber);
+    }
+
+    @Override
     public void restart() {
         new History(rows.sequence).restart();
         new History(columns.sequence).restart();

@@ -356,6 +356,11 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
     }
 
     @Override
+    public void forgetEditsUntil(int sequenceNumber) {
+        sequence.advance(sequenceNumber);
+    }
+
+    @Override
     public void restart() {
         new History(sequence).restart();
         lastRemote = 0;

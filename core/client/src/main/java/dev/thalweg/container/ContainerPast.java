@@ -1,0 +1,97 @@
+package dev.thalweg.container;
+
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.storage.ProtocolState;
+import dev.thalweg.storage.SummaryNode;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Removes the past from the container of a temporary replica. */
+final class ContainerPast implements ReplicaPast {
+    private final ContainerReplica replica;
+    private final Container container;
+    private final ChunkReassembler chunks = new ChunkReassembler();
+    private @Nullable References references;
+
+    ContainerPast(ContainerReplica replica) {
+        this.replica = replica;
+        container = replica.container;
+    }
+
+    @Override
+    public @Nullable String forgetEdits(int until) {
+        String refusal = container.inbound.insideBatch() ? "a batch has been sequenced only partially"
+                : replica.summaries().unreadable();
+        refusal = refusal == null ? replica.unreadable(null) : refusal;
+        int minimum = Math.max(until, container.minimumSequenceNumber());
+        for (DataStore store : container.stores.all().values()) {
+            for (Channel channel : store.channels().values()) {
+                SharedObject<?, ?> object = channel.object();
+                PositionalKernel kernel = refusal == null ? ChannelDriver.positional(object) : null;
+                if (kernel != null) {
+                    kernel.forgetEditsUntil(minimum);
+                    channel.changed();
+                }
+                if (refusal == null && object != null) {
+                    refusal = ChannelDriver.prepareSummary(object, minimum);
+                }
+            }
+        }
+        return refusal;
+    }
+
+    @Override
+    public void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException {
+        String clientId = String.valueOf(message.clientId());
+        if (message.type() != MessageType.OP || !(MessageDecoder.decode(message, clientId,
+                chunks) instanceof MessageDecoder.Content.Envelopes content)) {
+            return;
+        }
+        for (MessageDecoder.Envelope envelope : content.envelopes()) {
+            // A comment does not use its text.
+            if (StoredComments.replace(envelope.value(),
+                    comment -> StoredComments.without(comment, "text")) instanceof JsonObject value) {
+                Garbage.uses(new Replica.Operation(value, envelope.metadata(), message.sequenceNumber(), clientId),
+                        references()::reach);
+            }
+        }
+    }
+
+    @Override
+    public Set<String> unreferenced() {
+        return references().unreached();
+    }
+
+    private References references() {
+        if (references == null) {
+            references = new References(container);
+        }
+        return references;
+    }
+
+    @Override
+    public ProtocolState protocol() {
+        return container.quorum.state(container.sequenceNumber(), container.minimumSequenceNumber());
+    }
+
+    @Override
+    public SummaryNode.Tree write(Set<String> removed) {
+        for (String id : removed.isEmpty() ? removed : unreferenced()) {
+            if (removed.contains(id)) {
+                replica.garbage.remove(references(), id);
+            }
+        }
+        // What has forgotten its edits counts as changed by the last message, which the loaded summary may contain.
+        return replica.summaries().write(Math.min(replica.base.sequenceNumber(), container.sequenceNumber() - 1),
+                replica.base.tree());
+    }
+}

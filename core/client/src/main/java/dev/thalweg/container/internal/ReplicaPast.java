@@ -1,0 +1,39 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.storage.ProtocolState;
+import dev.thalweg.storage.SummaryNode;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the summary of a temporary {@link Replica} without what was deleted from the document. The replica cannot be
+ * used for anything else afterwards.
+ */
+public interface ReplicaPast {
+    /**
+     * Forgets the edits up to a sequence number, which contain what they have deleted. This must be the first call.
+     *
+     * @param until no operation that is applied to the summary may refer to an earlier state
+     * @return why no summary can be written, or null if one can
+     */
+    @Nullable
+    String forgetEdits(int until);
+
+    /** Keeps the structures and attachments that a later message uses. Messages must be passed in order. */
+    void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException;
+
+    /** Returns the ids of the structures and attachments that nothing refers to, and that are not kept. */
+    Set<String> unreferenced();
+
+    /** Returns the quorum at the last applied message. */
+    ProtocolState protocol();
+
+    /**
+     * Returns a summary without its protocol state. Its handles refer to the summary from which the replica was loaded.
+     *
+     * @param removed those of them that are {@link #unreferenced} are left out, and operations must not use them
+     */
+    SummaryNode.Tree write(Set<String> removed);
+}
