@@ -354,6 +354,14 @@ export interface RestoreResult {
     readonly omitted: readonly string[];
 }
 
+/** What an erasure has done. */
+export interface ErasureResult {
+    /** The point at which the history now begins. It is later than the requested one if edits overlap that. */
+    readonly oldest: number;
+    /** The named versions that this request has deleted, the latest point first. */
+    readonly deletedVersions: readonly NamedVersion[];
+}
+
 /** An earlier version of a document. */
 export interface DocumentVersion {
     readonly id: string;
@@ -438,6 +446,11 @@ export class ThalwegClient {
     renameVersion(id: string, version: string, name: string, options?: WaitOptions): Promise<NamedVersion>;
     /** Deletes the {@link NamedVersion} with the id `version`. This needs the scope `doc:manage`. */
     deleteVersion(id: string, version: string, options?: WaitOptions): Promise<void>;
+    /**
+     * Permanently erases the history before a point, by default the latest one, with the earlier named versions and all
+     * that had been deleted by then. This needs the scope `doc:manage`. After the status 503, repeat the request.
+     */
+    eraseHistory(id: string, options?: WaitOptions & { readonly sequenceNumber?: number | undefined }): Promise<ErasureResult>;
     /** Gives a document, or only some of its `parts`, the content that it had at a point. That is one edit by this user. */
     restore(id: string, sequenceNumber: number, options?: WaitOptions & { readonly parts?: readonly string[] | undefined }): Promise<RestoreResult>;
     /** Lists earlier versions of a document, latest first, at most 100: its summaries. */

@@ -51,6 +51,7 @@ const sidebar = [
       page("Embed the service", "in-process"),
       page("Rules", "rules"),
       page("History", "history"),
+      page("Withhold and erase history", "erasure"),
       page("Manage documents", "managing"),
       page("Tokens", "tokens"),
       page("Webhooks", "webhooks"),

@@ -1117,6 +1117,37 @@ export interface NewVersion {
   sequenceNumber?: number;
 }
 
+/** What is erased. */
+export interface ErasureRequest {
+  /** The point that stays; by default the latest one. */
+  sequenceNumber?: number;
+}
+
+/** What an erasure has done. */
+export interface ErasureResult {
+  /** The point at which the history now begins. */
+  oldest: number;
+  /** The latest point first. */
+  deletedVersions: NamedVersion[];
+}
+
+/** A user, and who takes their place. */
+export interface UserReplacement {
+  id: string;
+  newId: string;
+  newName: string;
+  /** The member next of the previous page. */
+  after?: string;
+}
+
+/** The progress of a replacement. */
+export interface UserReplacementPage {
+  /** The ids of those that have changed. */
+  documents: string[];
+  /** Missing on the last page. */
+  next?: string;
+}
+
 /** What is restored. */
 export interface RestoreRequest {
   sequenceNumber: number;

@@ -57,6 +57,7 @@ assert.ok((await ada.history(id)).periods[0].restore);
 const later = await ada.openAt(id, 0, { initialObjects: { root: SharedMap, votes: SharedCounter } }, { addMissing: true });
 assert.equal(later.initialObjects.votes.value, 0);
 await later.close();
+await assert.rejects(ada.eraseHistory(id), { status: 403, message: /doc:manage/ });
 console.log("service");
 
 const service = ThalwegClient.inMemory();

@@ -18,6 +18,7 @@ import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.protocol.Scopes;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,15 @@ final class DocumentManager {
         })));
     }
 
+    /** Replaces a user in one page of documents after the other, and adds the ids of the changed ones to a list. */
+    CompletableFuture<List<String>> replaceUser(JsonObject arguments, List<String> changed) {
+        return this.<@Nullable String>ofTenant(ManagementRequest.REPLACE_USER, "", arguments, page -> {
+            changed.addAll(HistoryJson.strings(page, "documents"));
+            return page.optionalString("next");
+        }).thenCompose(next -> next == null ? CompletableFuture.completedFuture(List.copyOf(changed))
+                : replaceUser(arguments.with("after", JsonValue.of(next)), changed));
+    }
+
     private <R extends @Nullable Object> CompletableFuture<R> ask(Reader<R> reader,
             Consumer<Outcome<JsonObject>> request) {
         platform.requireOpen();
@@ -141,7 +151,7 @@ final class DocumentManager {
             service.manage(request, target, arguments, outcome);
         } else if (settings.service() != null) {
             outcome.failed(LocalFirstService.UNMANAGED);
-        } else if (target.isEmpty() && request != ManagementRequest.LIST) {
+        } else if (target.isEmpty() && request.hasTarget()) {
             // The path would be that of another route.
             outcome.failed(Failure.permanent(400, "the id or name must not be empty"));
         } else {

@@ -25,6 +25,7 @@ import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -486,6 +487,33 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     public CompletableFuture<@Nullable Void> deleteVersion(String id, String version) {
         return documents.<@Nullable Void>history(HistoryRequest.DELETE_VERSION, id,
                 JsonObject.builder().put(HistoryRequest.VERSION, version), result -> null);
+    }
+
+    /** Like {@link #eraseHistory(String, int)}, at the latest point that the service has stored. */
+    public CompletableFuture<ErasureResult> eraseHistory(String id) {
+        return documents.history(HistoryRequest.ERASE, id, JsonObject.builder(), ErasureResult::read);
+    }
+
+    /**
+     * Permanently erases the history of a document before a point, with the earlier named versions and all that had been
+     * deleted by then. Its clients reconnect. This needs the scope {@code doc:manage}.
+     *
+     * @return fails with a {@link ServiceException}. After the code 503, repeat the request
+     */
+    public CompletableFuture<ErasureResult> eraseHistory(String id, int sequenceNumber) {
+        return documents.history(HistoryRequest.ERASE, id, JsonObject.builder().put("sequenceNumber", sequenceNumber),
+                ErasureResult::read);
+    }
+
+    /**
+     * Replaces the id and the name of a user in the history and the comments of all service documents of the tenant. This
+     * needs the scope {@code doc:manage}, in a token for no document. After a failure, repeat the request.
+     *
+     * @return the ids of the documents that have changed
+     */
+    public CompletableFuture<List<String>> replaceUser(String userId, Author replacement) {
+        return manager.replaceUser(JsonObject.builder().put("id", userId).put("newId", replacement.id())
+                .put("newName", replacement.name()).build(), new ArrayList<>());
     }
 
     /**

@@ -25,6 +25,7 @@ import dev.thalweg.server.embedded.EmbeddedDocuments;
 import dev.thalweg.server.http.Listener;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.connection.ForwardedChannel;
+import dev.thalweg.server.http.internal.rest.Erasures;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Restores;
@@ -157,8 +158,10 @@ public final class ThalwegServer implements AutoCloseable {
             inJournal.follow(fatal.threads("thalweg-revocations"));
         }
         embedded = new EmbeddedDocuments(documents, store, stored, listener::loop, requests, settings.limits());
+        Erasures erasures = new Erasures(stored.storage(), replicas, documents, listener::loop);
+        owned.rewriteWith(erasures);
         management = new Management(index, documents, authority, listener::loop, this::deleteLocalFirst, clock,
-                new History(index, replicas, stored.storage(), new Restores(this::documentsOf)));
+                new History(index, replicas, stored.storage(), new Restores(this::documentsOf), erasures));
         listener.serve(management);
     }
 

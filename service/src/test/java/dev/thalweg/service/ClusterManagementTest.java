@@ -8,6 +8,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.SharedDocument;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Locks, deletions, projections and named versions do not depend on the node that receives the request. */
+/** Locks, deletions, projections, named versions and erasures do not depend on the node that receives the request. */
 @Tag("processes")
 @Timeout(300)
 class ClusterManagementTest {
@@ -66,6 +67,31 @@ class ClusterManagementTest {
             second.delete("plan").get();
             until(() -> table.isEmpty() && plan.closed().isDone());
             nameVersionsAtOnce(first, second);
+            eraseThroughEachNode(first, second);
+        }
+    }
+
+    private static void eraseThroughEachNode(ThalwegClient first, ThalwegClient second) {
+        SharedDocument<SharedMap> safe = first.open("safe").join();
+        for (ThalwegClient backend : List.of(first, second)) {
+            safe.edit(map -> map.set("code", JsonValue.of("4-8-15")));
+            safe.synced().join();
+            NamedVersion leaky = backend.saveVersion("safe", "leaky").join();
+            safe.edit(SharedMap::clear);
+            safe.synced().join();
+            assertThat(backend.eraseHistory("safe").join().deletedVersions()).containsExactly(leaky);
+
+            int from = safe.sequenceNumber();
+            safe.edit(map -> map.set("code", JsonValue.of("none")));
+            safe.synced().join();
+            Author former = new Author("former", "Former user");
+            assertThat(backend.replaceUser("backend", former).join()).contains("safe");
+            for (ThalwegClient reader : List.of(first, second)) {
+                assertThatThrownBy(() -> reader.openAt("safe", leaky.sequenceNumber(), MAP).join())
+                        .hasMessageContaining("410");
+                assertThat(reader.changes("safe", from, safe.sequenceNumber()).join().getLast().user())
+                        .isEqualTo(former);
+            }
         }
     }
 

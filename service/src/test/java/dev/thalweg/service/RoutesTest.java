@@ -284,6 +284,9 @@ class RoutesTest {
         assertThat(text(call("GET " + history, token, "", "acme", "notes-1"), "periods", "users", "id"))
                 .isEqualTo("backend");
         call("DELETE " + history + "/versions/{version}", token, "", "acme", "notes-1", version);
+        call("POST " + history + "/versions", token, "{'name':'Empty','sequenceNumber':0}", "acme", "notes-1");
+        assertThat(text(call("POST " + history + "/erase", token, "{}", "acme", "notes-1"), "deletedVersions", "name"))
+                .isEqualTo("Empty");
     }
 
     private void management() throws Exception {
@@ -295,6 +298,7 @@ class RoutesTest {
         assertThat(text(call("GET /documents/{tenant}", token, "", "acme"), "documents", "id")).isEqualTo("draft");
         call("PUT " + document + "/lock", token, "{'sequenceNumber':0}", "acme", "draft");
         call("DELETE " + document + "/lock", token, "", "acme", "draft");
+        call("POST /deltas/{tenant}/users/replace", token, "{'id':'eve','newId':'former','newName':''}", "acme");
         String feed = "/deltas/{tenant}/feeds/{name}";
         assertThat(text(call("POST " + feed, token, "{'consumer':'one'}", "acme", "table"), "documents", "id"))
                 .isEqualTo("draft");

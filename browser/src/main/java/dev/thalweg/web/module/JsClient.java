@@ -315,6 +315,13 @@ public final class JsClient {
                 members(HistoryRequest.VERSION, version, "name", Js.undefined()));
     }
 
+    /** Erases the history of a document before a point. */
+    @JSExport
+    public JSPromise<Object> eraseHistory(JSObject id, JSObject options) {
+        return request(HistoryRequest.ERASE, id, options,
+                members(POINT, Js.member(options, POINT), "name", Js.undefined()));
+    }
+
     /** Gives a document the content that it had at a point. */
     @JSExport
     public JSPromise<Object> restore(JSObject id, JSObject sequenceNumber, JSObject options) {
@@ -341,7 +348,7 @@ public final class JsClient {
     @JSBody(params = "response", script = """
             function dates(item) {
               ['time', 'start'].forEach(function(name) { if (name in item) item[name] = new Date(item[name]); });
-              (item.periods || item.versions || item.edits || []).forEach(dates);
+              (item.periods || item.versions || item.edits || item.deletedVersions || []).forEach(dates);
             }
             dates(response);
             if ('html' in response) return response.html;

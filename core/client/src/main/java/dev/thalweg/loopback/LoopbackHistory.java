@@ -78,6 +78,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
                 named.remove(indexOf(arguments));
                 yield JsonObject.EMPTY;
             }
+            case ERASE -> throw new HistoryException(501, "The in-memory service cannot erase a history");
             case CHANGES, CHANGES_HTML, RESTORE -> throw new HistoryException(501,
                     "This in-memory service does not know the data structures of documents");
         };

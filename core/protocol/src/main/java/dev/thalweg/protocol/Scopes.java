@@ -1,5 +1,6 @@
 package dev.thalweg.protocol;
 
+import dev.thalweg.protocol.internal.HistoryRequest;
 import java.util.List;
 
 /** The scopes (permissions) of a token. Unknown scopes are preserved and passed on. */
@@ -16,6 +17,18 @@ public final class Scopes {
     public static final List<String> ALL = List.of(READ, WRITE, SUMMARY_WRITE);
 
     private Scopes() {}
+
+    /**
+     * Returns the scope that limits a token to the history of a service document since a time.
+     *
+     * @param epochSeconds seconds since 1970, not negative
+     */
+    public static String historySince(long epochSeconds) {
+        if (epochSeconds < 0) {
+            throw new IllegalArgumentException("epochSeconds must not be negative, was " + epochSeconds);
+        }
+        return HistoryRequest.SINCE + epochSeconds;
+    }
 
     /** Returns whether a list of scopes contains a scope. */
     public static boolean contain(List<String> given, String scope) {

@@ -1,6 +1,7 @@
 package dev.thalweg.spring;
 
 import dev.thalweg.json.JsonObject;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,14 @@ public interface DocumentAuthorizer {
     default Set<String> authorities(Authentication user, String documentId) {
         return user.getAuthorities().stream().map(GrantedAuthority::getAuthority).filter(Objects::nonNull)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the time since which a user may read the history of a service document, such as that of the invitation. By
+     * default it is empty, and the user may read all of it. With a time, the user cannot open a local-first document.
+     */
+    default Optional<Instant> historySince(Authentication user, String documentId) {
+        return Optional.empty();
     }
 
     /**

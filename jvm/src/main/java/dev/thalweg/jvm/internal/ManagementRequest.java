@@ -12,6 +12,8 @@ public enum ManagementRequest {
     LIST("GET", "/documents/{tenant}"),
     /** Tells whether and by whom a document was edited after a sequence number. */
     EDITS("GET", "/deltas/{tenant}/{document}/edits"),
+    /** Replaces a user in the history of a page of documents. */
+    REPLACE_USER("POST", "/deltas/{tenant}/users/replace"),
     /** Stores the progress in a feed of changed documents, and lists those that are due. */
     POLL_FEED("POST", "/deltas/{tenant}/feeds/{name}"),
     /** Deletes a feed. */
@@ -37,6 +39,11 @@ public enum ManagementRequest {
 
     /** Returns whether the service mostly waits while it performs the request, for a second or more. */
     public boolean waits() {
-        return this == LOCK || this == UNLOCK || this == DELETE;
+        return this == LOCK || this == UNLOCK || this == DELETE || this == REPLACE_USER;
+    }
+
+    /** Returns whether the path names a document or a feed. */
+    public boolean hasTarget() {
+        return this != LIST && this != REPLACE_USER;
     }
 }

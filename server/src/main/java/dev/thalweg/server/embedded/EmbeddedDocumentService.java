@@ -14,6 +14,7 @@ import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.internal.rest.History;
+import dev.thalweg.server.http.internal.rest.HistoryLimits;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
@@ -69,7 +70,7 @@ final class EmbeddedDocumentService implements DocumentService {
     public void deltas(int from, int to, Outcome<List<SequencedMessage>> outcome) {
         documents.request(grant, documentId(), timers, outcome, () -> {
             List<SequencedMessage> messages = new ArrayList<>();
-            for (LoggedMessage message : documents.stored().history(key, from, to)) {
+            for (LoggedMessage message : documents.stored().storage().history(key, scopes(), from, to)) {
                 messages.add(message.read());
             }
             return messages;
@@ -89,7 +90,8 @@ final class EmbeddedDocumentService implements DocumentService {
         documents.request(grant, documentId(), timers, outcome, () -> {
             List<SummaryVersion> versions = new ArrayList<>();
             Version version = Version.latest(documents.store(), key);
-            while (version != null && versions.size() < count) {
+            int oldest = limits().oldest(key, scopes());
+            while (version != null && versions.size() < count && version.sequenceNumber() >= oldest) {
                 versions.add(new SummaryVersion(version.id(), version.commit().seconds() * 1000,
                         version.sequenceNumber()));
                 version = version.previous(documents.store(), key);
@@ -100,7 +102,8 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
-        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome, () -> summary(version));
+        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome,
+                () -> limits().permits(key, scopes(), version) ? summary(version) : null);
     }
 
     private @Nullable StoredSummary summary(String version) throws dev.thalweg.json.ProtocolException {
@@ -141,11 +144,15 @@ final class EmbeddedDocumentService implements DocumentService {
     @Override
     public void readBlob(String id, Outcome<byte[]> outcome) {
         documents.request(grant, documentId(), timers, outcome, () -> {
-            if (objects().objects().get(id) instanceof GitBlob blob) {
+            if (limits().permits(key, scopes(), id) && objects().objects().get(id) instanceof GitBlob blob) {
                 return blob.body().clone();
             }
             throw new RestException(404, "No such object: " + id);
         });
+    }
+
+    private HistoryLimits limits() {
+        return documents.stored().storage().limits();
     }
 
     private SummaryStore objects() {

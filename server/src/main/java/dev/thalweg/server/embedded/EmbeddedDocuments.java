@@ -56,7 +56,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
     /** A request that reads or writes stored documents. */
     @FunctionalInterface
     interface Request<T extends @Nullable Object> {
-        T run() throws RestException, ProtocolException, StoreException;
+        T run() throws RestException, Refusal, ProtocolException, StoreException;
     }
 
     /** Performs a request on a thread that may block, and reports the result on the client's thread. */
@@ -122,6 +122,8 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         } catch (RestException e) {
             failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
                     e.retrySeconds() * 1000.0);
+        } catch (Refusal e) {
+            failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()), 0);
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {

@@ -45,6 +45,7 @@ public final class DocumentClient {
     private boolean left;
     private @Nullable DocumentConnection connection;
     private @Nullable String tenant;
+    private List<String> scopes = List.of();
     private @Nullable TokenLifetime lifetime;
 
     DocumentClient(SocketContext context, ClientPeer peer) {
@@ -103,6 +104,7 @@ public final class DocumentClient {
                 }
                 peer.authenticated();
                 asking = true;
+                scopes = granted.claims().scopes();
                 DocumentKey key = new DocumentKey(request.tenantId(), request.documentId());
                 Arrival arrival = new Arrival(request,
                         latest == null ? granted.claims() : LeveeDialect.claims(granted.claims()), latest != null);
@@ -155,15 +157,17 @@ public final class DocumentClient {
             return;
         }
         DocumentKey key = new DocumentKey(owner, document.documentId());
+        List<String> granted = scopes;
         context.block(() -> {
             try {
-                List<String> messages = context.stored().messages(key, after, Integer.MAX_VALUE).stream()
+                int from = Math.max(after, context.stored().limits().oldest(key, granted));
+                List<String> messages = context.stored().messages(key, from, Integer.MAX_VALUE).stream()
                         .map(LoggedMessage::json).toList();
                 if (!messages.isEmpty()) {
                     String frame = ServerFrames.spelledOperations(key.documentId(), messages);
                     peer.loop().execute(() -> peer.send(frame));
                 }
-            } catch (StoreException e) {
+            } catch (Refusal | ProtocolException | StoreException e) {
                 System.getLogger(DocumentClient.class.getName()).log(System.Logger.Level.ERROR,
                         "cannot read messages of " + key, e);
             }

@@ -7,6 +7,7 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.session.internal.RewriteRequest;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -31,6 +32,8 @@ public final class Documents implements DocumentHost {
     private final SessionContext context;
     private final ConcurrentMap<DocumentKey, Entry> entries = new ConcurrentHashMap<>();
     private volatile boolean stopping;
+    private volatile RewriteRequest.Handler rewriter = (document, arguments) -> new ConnectError(501,
+            "This server cannot change the history of documents");
 
     /**
      * @param workers threads that may block
@@ -59,6 +62,11 @@ public final class Documents implements DocumentHost {
         this.store = store;
         this.context = new SessionContext(limits, committer, new Summaries(store, monitor), workers, clock, monitor,
                 blockSize, replicas);
+    }
+
+    /** Sets what performs the requests to change a history. Not API. */
+    public void rewriteWith(RewriteRequest.Handler handler) {
+        rewriter = handler;
     }
 
     /** {@inheritDoc} A document runs on the loop of its first connection. */
@@ -153,6 +161,9 @@ public final class Documents implements DocumentHost {
         final List<Work<?>> tasks = new ArrayList<>(0);
         @Nullable
         DocumentSession session;
+        /* The request for which the session is being stopped. */
+        @Nullable
+        Newcomer rewrite;
         boolean loading;
         boolean known;
         boolean gone;
@@ -172,6 +183,11 @@ public final class Documents implements DocumentHost {
                 refuse(newcomer, MOVING);
             } else if (gone) {
                 Documents.this.connect(key, newcomer);
+            } else if (rewrite != null) {
+                waiting.add(newcomer);
+            } else if (session != null && RewriteRequest.is(newcomer.claims())) {
+                rewrite = newcomer;
+                session.stop("The history of the document is being changed", false, () -> {});
             } else if (session != null) {
                 session.connect(newcomer);
             } else {
@@ -237,7 +253,7 @@ public final class Documents implements DocumentHost {
                 end.complete(null);
             } else if (document != null && !stopping) {
                 try {
-                    session = new DocumentSession(context, key, loop, document, this::end);
+                    session = new DocumentSession(context, key, loop, document, this::sessionEnded);
                 } catch (RuntimeException e) {
                     context.monitor().failed(key, "cannot continue " + key, e);
                     error = new ConnectError(500, "The stored document cannot be loaded");
@@ -264,7 +280,48 @@ public final class Documents implements DocumentHost {
             }
         }
 
+        private void sessionEnded() {
+            Newcomer caller = rewrite;
+            rewrite = null;
+            if (caller == null) {
+                end();
+                return;
+            }
+            context.monitor().unloaded(key);
+            session = null;
+            known = false;
+            // Clients wait as they do for a document that is being loaded.
+            loading = true;
+            context.replicas().threads().execute(() -> {
+                try {
+                    refuse(caller, rewriter.rewrite(key, caller.claims().user()));
+                } finally {
+                    loop.execute(this::rewritten);
+                }
+            });
+        }
+
+        private void rewritten() {
+            loading = false;
+            if (closed != null || stopping || waiting.isEmpty() && tasks.isEmpty()) {
+                loaded(null, MOVING);
+            } else {
+                load();
+            }
+        }
+
+        /* The document is about to leave this node. */
+        private void cancelRewrite() {
+            if (rewrite != null) {
+                waiting.add(rewrite);
+                rewrite = null;
+                waiting.forEach(newcomer -> refuse(newcomer, MOVING));
+                waiting.clear();
+            }
+        }
+
         void stop(String reason, CompletableFuture<Void> end) {
+            cancelRewrite();
             if (session == null || gone) {
                 end.complete(null);
             } else {
@@ -273,6 +330,7 @@ public final class Documents implements DocumentHost {
         }
 
         void close(String reason, CompletableFuture<Void> end) {
+            cancelRewrite();
             if (gone) {
                 end.complete(null);
             } else if (session != null) {

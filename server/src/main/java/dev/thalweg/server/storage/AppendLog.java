@@ -221,6 +221,12 @@ final class AppendLog implements AutoCloseable {
         }
     }
 
+    /** Overwrites the records that remain in a file which was {@linkplain #clear cleared}. */
+    void overwrite() throws IOException {
+        file.write(new byte[CAPACITY]);
+        restart();
+    }
+
     /**
      * Returns a number that changes when a service commits what its file contains, or 0 if the file is empty or missing.
      */

@@ -5,6 +5,7 @@ import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.StoreWrite.Put;
 import dev.thalweg.server.storage.StoreWrite.SetRef;
 import dev.thalweg.server.storage.internal.Feeds;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -18,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps documents in memory until the process ends. */
-public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.Store {
+public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.Store, LogRewrite.Store {
     private static final class Document {
         final double created;
         final List<LoggedMessage> messages = new ArrayList<>();
@@ -328,6 +329,24 @@ public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.S
         document.refs.put(change.name(), change.target());
         change.unused().forEach(id -> removeObject(document, id));
         document.uploads.put(change.target(), 0.0);
+        return true;
+    }
+
+    /** Not API. */
+    @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only changed under the lock
+    public synchronized boolean rewrite(LogRewrite rewrite) {
+        Document document = documents.get(rewrite.document());
+        if (document == null || document.head() != rewrite.head() || rewrite.ref() != null && !change(rewrite.ref())) {
+            return false;
+        }
+        for (LoggedMessage message : rewrite.messages()) {
+            int index = message.sequenceNumber() - document.deleted - 1;
+            if (index >= 0) {
+                bytes += message.json().length() - document.messages.set(index, message).json().length();
+            }
+        }
+        document.quorumMessages.replaceAll(old -> document.messages.get(old.sequenceNumber() - document.deleted - 1));
         return true;
     }
 

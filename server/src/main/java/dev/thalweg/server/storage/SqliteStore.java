@@ -4,6 +4,7 @@ import dev.thalweg.server.storage.internal.CompressingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.server.storage.internal.LogRange;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.ReadOnlySqlite;
 import dev.thalweg.server.storage.internal.RefChange;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * therefore fails with its first message instead of overwriting one.
  */
 public final class SqliteStore
-        implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store {
+        implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
+        LogRewrite.Store {
     private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
     /* Free disk space in bytes that is reserved for leave messages and for summaries in progress. */
     private static final long RESERVE = 64L * 1024 * 1024;
@@ -452,6 +454,18 @@ public final class SqliteStore
     @Override
     public boolean change(RefChange change) throws StoreException {
         return writer().change(writing -> writing.changeRef(change));
+    }
+
+    /** Not API. */
+    @Override
+    public boolean rewrite(LogRewrite rewrite) throws StoreException {
+        return writer().change(writing -> writing.rewrite(rewrite));
+    }
+
+    /** Not API. */
+    @Override
+    public void overwriteJournals() throws StoreException {
+        writer().overwriteJournals();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.StoreWrite.Put;
 import dev.thalweg.server.storage.StoreWrite.SetRef;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
@@ -291,6 +292,13 @@ final class SqliteWriter {
         DocumentKey document = change.document();
         return change("change a ref of " + document,
                 () -> exists(document) && change.make(connection, known(document).key));
+    }
+
+    /** See {@link LogRewrite.Store#rewrite}. */
+    boolean rewrite(LogRewrite rewrite) throws StoreException {
+        DocumentKey document = rewrite.document();
+        return change("rewrite the log of " + document,
+                () -> exists(document) && rewrite.make(connection, known(document).key, false));
     }
 
     /** See {@link ManagedStore#forgetUploads}. */

@@ -5,9 +5,12 @@ import dev.thalweg.server.storage.internal.SqlFeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriterConnection {
     private static final System.Logger LOG = System.getLogger(WriterConnection.class.getName());
+    private static final int TRUNCATE_ATTEMPTS = 100;
+    private static final long TRUNCATE_PAUSE_NANOS = 10_000_000;
 
     /** Opens a connection that can start transactions. */
     @FunctionalInterface
@@ -28,6 +33,7 @@ final class WriterConnection {
     }
 
     private final Opener opener;
+    private final Opener other;
     private final AppendLog log;
     private final Checkpoints checkpoints;
     private @Nullable SqliteWriter writer;
@@ -46,6 +52,7 @@ final class WriterConnection {
      */
     WriterConnection(Opener opener, Opener other, AppendLog log) throws SQLException, IOException, StoreException {
         this.opener = opener;
+        this.other = other;
         this.log = log;
         try {
             empty();
@@ -157,6 +164,34 @@ final class WriterConnection {
             access(AppendLog::clear);
             return true;
         });
+    }
+
+    /** Empties both logs, which can have copies of rows that were deleted since. */
+    void overwriteJournals() throws StoreException {
+        try (Connection connection = other.open(); Statement statement = connection.createStatement()) {
+            // Most pages are copied while others still write.
+            statement.execute("PRAGMA wal_checkpoint(PASSIVE)");
+            synchronized (this) {
+                empty();
+                access(AppendLog::overwrite);
+                for (int attempt = 0; !truncate(statement); attempt++) {
+                    if (attempt == TRUNCATE_ATTEMPTS) {
+                        throw new StoreException("another program, such as a backup, is reading the database");
+                    }
+                    LockSupport.parkNanos(TRUNCATE_PAUSE_NANOS);
+                }
+            }
+        } catch (SQLException e) {
+            throw new StoreException("cannot empty the write-ahead log: " + e.getMessage(), e);
+        }
+    }
+
+    /* Fails at once during a read or a checkpoint, because the writes of all documents wait meanwhile. */
+    private static boolean truncate(Statement statement) throws SQLException {
+        statement.execute("PRAGMA busy_timeout = 0");
+        try (ResultSet row = statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)")) {
+            return row.getInt(1) == 0;
+        }
     }
 
     /** Returns whether anything was committed since the previous call. */

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.EditingPeriod;
 import dev.thalweg.jvm.NamedVersion;
@@ -106,10 +107,10 @@ class NamedVersionsTest {
             assertFails(plan.ada.openAt("plan", draft.sequenceNumber(), MAP), 410, "oldest available point");
             long deleted = plan.store.usage("acme").bytes();
             assertThat(deleted).isLessThan(before);
-            // The next run frees their summaries, however recent the deletion is.
+            // Their summaries are freed at once, so the retention finds nothing more.
             var unused = new DocumentCleaner(plan.store, Duration.ofDays(30),
                     new Pause()).clean(PLAN, System.currentTimeMillis());
-            assertThat(plan.store.usage("acme").bytes()).isLessThan(deleted);
+            assertThat(plan.store.usage("acme").bytes()).isEqualTo(deleted);
             assertThat(plan.store.commits(PLAN)).as("the latest summary and the empty list").hasSize(2);
             assertThat(new DocumentReader(plan.store, PLAN).verify()).isEmpty();
 
@@ -239,13 +240,15 @@ class NamedVersionsTest {
 
     @Tag("slow")
     @Test
-    void theOperationsOfOneHaveALimit() throws Exception {
+    void theOperationsOfOneThatTheServiceCannotReadHaveALimit() throws Exception {
         try (VersionedPlan plan = new VersionedPlan(at(null))) {
             plan.write("draft");
             int next = plan.store.header(PLAN).headSequenceNumber() + 1;
             String large = JsonObject.builder().put("clientId", "ada").put("sequenceNumber", next)
                     .put("minimumSequenceNumber", 0).put("clientSequenceNumber", 1).put("referenceSequenceNumber", 0)
-                    .put("type", "op").put("contents", "x".repeat(32 << 20)).put("timestamp", 1).build().toJson();
+                    .put("type", "op").put("compression", "of another program")
+                    .put("contents", JsonObject.of("packedContents", JsonValue.of("x".repeat(32 << 20))))
+                    .put("timestamp", 1).build().toJson();
             plan.store.write(
                     List.of(new StoreWrite.Append(PLAN, List.of(new LoggedMessage(next, false, large)), null, null)));
             assertFails(plan.ada.saveVersion("plan", "large"), 413, " to " + next + " have ", "limit is 33554432");

@@ -11,6 +11,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.TokenProblem;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.sync.HubMessages;
@@ -79,6 +80,12 @@ public final class SyncRequests {
     public static @Nullable Failure refusal(TokenClaims claims, boolean writes) {
         if (claims.documentId().isEmpty()) {
             return Failure.permanent(403, "Token names no document");
+        }
+        for (String scope : claims.scopes()) {
+            if (scope.startsWith(HistoryRequest.SINCE)) {
+                return Failure.permanent(403, "Each replica of a local-first document has its whole history, so a token"
+                        + " with the scope " + scope + " cannot open one");
+            }
         }
         if (writes && !claims.allows(Scopes.WRITE)) {
             return Failure.permanent(403, TokenProblem.MISSING_SCOPE.message(Scopes.WRITE));

@@ -18,11 +18,16 @@ public enum HistoryRequest {
     RENAME_VERSION("PUT", "/versions/"),
     /** Deletes a named version. */
     DELETE_VERSION("DELETE", "/versions/"),
+    /** Erases the history before a point. */
+    ERASE("POST", "/erase"),
     /** Edits the document so that it has the content of a point again. */
     RESTORE("POST", "/restore");
 
     /** The argument that is the last segment of a path which ends with a slash. */
     public static final String VERSION = "version";
+
+    /** The prefix of a scope that limits a token to the history since a time. Seconds since 1970 follow. */
+    public static final String SINCE = "history:since:";
 
     private final String method;
     private final String path;

@@ -101,6 +101,8 @@ public final class DocumentTokens {
                     .toList();
             case EDITOR -> Scopes.ALL;
         });
+        authorizer.historySince(user, documentId)
+                .ifPresent(since -> scopes.add(Scopes.historySince(since.getEpochSecond())));
         if (hasRules.getAsBoolean()) {
             scopes.addAll(Authorities.scopes(authorizer.authorities(user, documentId)));
         }

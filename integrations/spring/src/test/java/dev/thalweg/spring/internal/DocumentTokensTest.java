@@ -85,9 +85,14 @@ class DocumentTokensTest {
             public Set<String> writableParts(Authentication user, String documentId) {
                 return Set.of("comments");
             }
+
+            @Override
+            public Optional<Instant> historySince(Authentication user, String documentId) {
+                return Optional.of(Instant.ofEpochMilli(86_400_500));
+            }
         }).issue(user("ada"), "plan");
         assertThat(TestApplication.claims(token).array("scopes").strings()).containsExactly("doc:read",
-                "part:write:comments");
+                "part:write:comments", "history:since:86400");
     }
 
     @Test

@@ -130,6 +130,33 @@ public final class Segment {
         }
     }
 
+    /** Gives other contents to those of some sorted messages that are in segments. The caller commits. */
+    static void replaceMessages(Connection connection, long document, List<LoggedMessage> messages)
+            throws SQLException {
+        try (PreparedStatement delete = connection.prepareStatement("DELETE FROM op_segment WHERE document = ?"
+                + " AND last_seq >= ? AND first_seq <= ? RETURNING " + COLUMNS)) {
+            for (int next = 0; next < messages.size();) {
+                int wanted = messages.get(next).sequenceNumber();
+                delete.setLong(1, document);
+                delete.setInt(2, wanted);
+                delete.setInt(3, wanted);
+                List<LoggedMessage> stored;
+                try (ResultSet row = delete.executeQuery()) {
+                    if (!row.next()) {
+                        next++;
+                        continue;
+                    }
+                    stored = read(row, "");
+                }
+                int first = stored.getFirst().sequenceNumber();
+                for (; next < messages.size() && messages.get(next).sequenceNumber() < first + stored.size(); next++) {
+                    stored.set(messages.get(next).sequenceNumber() - first, messages.get(next));
+                }
+                var unused = new Segment(stored).insert(connection, document);
+            }
+        }
+    }
+
     /**
      * Deletes the oldest messages of a document from both tables, but never the last one. The caller commits.
      *

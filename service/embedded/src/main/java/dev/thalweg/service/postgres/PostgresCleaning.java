@@ -3,6 +3,7 @@ package dev.thalweg.service.postgres;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
 import java.sql.Connection;
@@ -135,6 +136,13 @@ final class PostgresCleaning {
         return change("change a ref of " + change.document(), connection -> {
             Long key = lock(connection, change.document());
             return key != null && change.make(connection, key);
+        });
+    }
+
+    boolean rewrite(LogRewrite rewrite) throws StoreException {
+        return change("rewrite the log of " + rewrite.document(), connection -> {
+            Long key = lock(connection, rewrite.document());
+            return key != null && rewrite.make(connection, key, true);
         });
     }
 

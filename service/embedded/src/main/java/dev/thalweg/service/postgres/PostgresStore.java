@@ -9,6 +9,7 @@ import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CompressingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.LogRange;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * the document and inserts the operations. So two writers can never both succeed, whatever they believe to own.
  */
 public final class PostgresStore
-        implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store {
+        implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
+        LogRewrite.Store {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = 15_000;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
@@ -48,6 +50,8 @@ public final class PostgresStore
     private final PostgresReaders readers;
     private final PostgresCommits commits;
     private final PostgresCleaning cleaning;
+    /* Otherwise a segment could replace messages that were rewritten after it had been made of them. */
+    private final Object compressing = new Object();
 
     /**
      * Opens the store in a database.
@@ -179,7 +183,11 @@ public final class PostgresStore
 
     @Override
     public Compressor compressor() {
-        return this::compress;
+        return document -> {
+            synchronized (compressing) {
+                return compress(document);
+            }
+        };
     }
 
     private boolean compress(DocumentKey document) throws StoreException {
@@ -334,6 +342,14 @@ public final class PostgresStore
     @Override
     public boolean change(RefChange change) throws StoreException {
         return cleaning.changeRef(change);
+    }
+
+    /** Not API. */
+    @Override
+    public boolean rewrite(LogRewrite rewrite) throws StoreException {
+        synchronized (compressing) {
+            return cleaning.rewrite(rewrite);
+        }
     }
 
     @Override

@@ -60,6 +60,17 @@ final class HistoryBodies {
                     required("user", ref("HistoryUser"), "Who has saved it."))),
             new Definition("NewVersion", "A name for a point.", object(required("name", TEXT, ""),
                     optional("sequenceNumber", INTEGER, "By default the latest point."))),
+            new Definition("ErasureRequest", "What is erased.",
+                    object(optional("sequenceNumber", INTEGER, "The point that stays; by default the latest one."))),
+            new Definition("ErasureResult", "What an erasure has done.", object(
+                    required("oldest", INTEGER, "The point at which the history now begins."),
+                    required("deletedVersions", ref("NamedVersion").list(), "The latest point first."))),
+            new Definition("UserReplacement", "A user, and who takes their place.", object(required("id", TEXT, ""),
+                    required("newId", TEXT, ""), required("newName", TEXT, ""),
+                    optional("after", TEXT, "The member next of the previous page."))),
+            new Definition("UserReplacementPage", "The progress of a replacement.", object(
+                    required("documents", TEXT.list(), "The ids of those that have changed."),
+                    optional("next", TEXT, "Missing on the last page."))),
             new Definition("RestoreRequest", "What is restored.", object(required("sequenceNumber", INTEGER, ""),
                     optional("parts", TEXT.list(), "By default all parts."))),
             new Definition("RestoreResult", "What a restore has done.", object(

@@ -102,6 +102,8 @@ public final class Routes {
         add("PUT", "/versions/{version}", "Renames a version. This needs the scope doc:manage.",
                 JsonType.object(JsonType.required("name", TEXT, "")), 200, ref("NamedVersion"));
         delete("/versions/{version}", "Deletes a named version. This needs the scope doc:manage.");
+        post("/erase", "Permanently erases the history before a point. This needs the scope doc:manage.",
+                "ErasureRequest", 200, "ErasureResult");
         post("/restore", "Gives the document the content of a point, with one edit of the caller.", "RestoreRequest",
                 200, "RestoreResult");
     }
@@ -116,6 +118,8 @@ public final class Routes {
         add("PUT", "/documents/{tenant}/{document}/lock", "Makes a document read-only. The body can be left out.",
                 ref("LockCondition"), 200, ref("LockPosition"));
         add("DELETE", "/documents/{tenant}/{document}/lock", "Ends a lock.", null, 200, ref("LockPosition"));
+        post("/deltas/{tenant}/users/replace", "Replaces a user in the history of a page of documents.",
+                "UserReplacement", 200, "UserReplacementPage");
         post("/deltas/{tenant}/feeds/{name}", "Stores the progress in a feed, and returns documents that have changed.",
                 "FeedPoll", 200, "FeedPage");
         add("DELETE", "/deltas/{tenant}/feeds/{name}", "Deletes a feed.", null, 200,

@@ -42,6 +42,7 @@ public final class DocumentStorage {
     private final Writes writes;
     private final LongSupplier clock;
     private final RecentMessages recent;
+    private final HistoryLimits limits;
     private final int page;
     private final @Nullable RuleCheck rules;
 
@@ -57,6 +58,7 @@ public final class DocumentStorage {
         this.store = store;
         this.writes = new Writes(committer);
         this.clock = clock;
+        limits = new HistoryLimits(store, clock);
     }
 
     /**
@@ -149,6 +151,30 @@ public final class DocumentStorage {
     /** Returns the store, for reading. */
     public DocumentStore store() {
         return store;
+    }
+
+    /** Returns what tokens with a limited history may read. */
+    public HistoryLimits limits() {
+        return limits;
+    }
+
+    /**
+     * Returns the first messages of a range for a token; both ends are exclusive.
+     *
+     * @param after negative for the oldest message that the token may read
+     * @throws Refusal if there is no such document, if they have been deleted, or if the token may not read them
+     */
+    public List<LoggedMessage> history(DocumentKey key, List<String> scopes, int after, int before)
+            throws Refusal, StoreException, ProtocolException {
+        int oldest = limits.oldest(key, scopes);
+        if (after >= 0 && after < oldest && after + 1 < before) {
+            // With this status, clients load the latest summary and keep their pending edits.
+            throw new Refusal(410, "This token may not read the operations up to " + oldest
+                    + ": load the document again");
+        }
+        List<LoggedMessage> messages = history(key, after, before);
+        return after < 0 && !messages.isEmpty() && messages.getFirst().sequenceNumber() <= oldest
+                ? history(key, oldest, before) : messages;
     }
 
     /** Returns a page of sequenced messages; both ends are exclusive. */

@@ -108,20 +108,22 @@ final class GitRoutes {
         return RestResponse.immutable(id, commit(key, id, found(objects(key), id, GitCommit.class)));
     }
 
-    /* Returns the id of the requested object, if there is memory for it. */
-    private String requested(RestCall call, DocumentKey key) throws StoreException, MemoryNeeded {
+    /* Returns the id of the requested object, if the token may read it and there is memory for it. */
+    private String requested(RestCall call, DocumentKey key)
+            throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         String id = call.parameter("sha");
+        documents.limits().require(key, call.claims().scopes(), id);
         ObjectInfo info = store.objectInfo(key, id);
         requireMemory(info == null ? 0 : info.size(), call.reserved());
         return id;
     }
 
     private RestResponse readSummary(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
-        return summaries.read(document(call), call.parameter("commit"), call.reserved());
+        return summaries.read(document(call), call.claims().scopes(), call.parameter("commit"), call.reserved());
     }
 
     private RestResponse keepSummary(RestCall call) throws Refusal, ProtocolException, StoreException {
-        return summaries.write(document(call), call.request().json());
+        return summaries.write(document(call), call.claims().scopes(), call.request().json());
     }
 
     /** Requires that memory for a response with large objects is reserved. */
@@ -154,18 +156,19 @@ final class GitRoutes {
         SummaryStore objects = objects(key);
         // The id of a document can have the form of a commit's, for example if it is a SHA-1 of a path.
         String id = GitObject.isId(wanted) && !wanted.equals(key.documentId()) ? wanted : store.ref(key, wanted);
+        List<String> scopes = call.claims().scopes();
         if (id == null) {
             throw new Refusal(404, "No version of " + wanted);
         }
-        if ("1".equals(call.request().query().get("contents"))
+        if ("1".equals(call.request().query().get("contents")) && documents.limits().permits(key, scopes, id)
                 && objects.objects().get(id) instanceof GitCommit commit) {
             return RestResponse.ok("[" + withContents(key, id, commit,
                     Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1)) + "]");
         }
         List<JsonValue> versions = new ArrayList<>();
         while (versions.size() < count) {
-            if (store.objectInfo(key, id) == null) {
-                // It was deleted, because it was old.
+            if (store.objectInfo(key, id) == null || !documents.limits().permits(key, scopes, id)) {
+                // It was deleted, because it was old, or it is too old for this token.
                 break;
             }
             GitCommit commit = found(objects, id, GitCommit.class);

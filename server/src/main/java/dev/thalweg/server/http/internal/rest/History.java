@@ -25,7 +25,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Answers the requests about the history of service documents, from routes and from clients in this process. It reads the
- * store, so any node can answer, and the owner of a document is not involved. Blocks.
+ * store, so any node can answer. Only restores and erasures involve the owner of a document. Blocks.
  */
 public final class History {
     /* Each can hold replicas and use a processor, which editors then lack. */
@@ -38,15 +38,18 @@ public final class History {
     private final DocumentIndex index;
     private final Replicas replicas;
     private final Restores restores;
+    private final Erasures erasures;
     private final SummaryChains chains;
     private final TenantExecutor threads;
 
     /** Creates the history of the documents of a service. */
-    public History(DocumentIndex index, Replicas replicas, DocumentStorage documents, Restores restores) {
+    public History(DocumentIndex index, Replicas replicas, DocumentStorage documents, Restores restores,
+            Erasures erasures) {
         this.documents = documents;
         this.index = index;
         this.replicas = replicas;
         this.restores = restores;
+        this.erasures = erasures;
         store = replicas.store();
         chains = new SummaryChains(store);
         threads = new TenantExecutor(replicas.threads(), THREADS, THREADS_OF_TENANT);
@@ -55,8 +58,8 @@ public final class History {
     /** Returns whether a request may take seconds, and therefore belongs on {@link #threads}. */
     public static boolean isSlow(HistoryRequest request) {
         return request == HistoryRequest.CHANGES || request == HistoryRequest.CHANGES_HTML
-                || request == HistoryRequest.RESTORE
-                || request == HistoryRequest.SAVE_VERSION;
+                || request == HistoryRequest.RESTORE || request == HistoryRequest.SAVE_VERSION
+                || request == HistoryRequest.DELETE_VERSION || request == HistoryRequest.ERASE;
     }
 
     /** Returns the threads for slow requests. Requests that open documents never wait for these. */
@@ -73,7 +76,7 @@ public final class History {
     public JsonObject answer(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
             throws Refusal, ProtocolException, StoreException {
         RestAccess.requireScopes(HistoryRoutes.permission(request), caller);
-        StoredHistory source = source(key);
+        StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
         try {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, arguments);
@@ -82,10 +85,9 @@ public final class History {
                 case POINT -> Points.answer(source, arguments);
 
                 case VERSIONS -> JsonObject.of("versions", new JsonArray(List.copyOf(source.versions())));
-                case SAVE_VERSION -> names(key).save(arguments.string("name"),
-                        arguments.has("sequenceNumber") ? Points.read(source, arguments, "sequenceNumber")
-                                : source.head(),
-                        Authors.user(caller.user()), point -> Points.base(source, point).commit()).toJson();
+                case SAVE_VERSION -> names(key).save(arguments.string("name"), pointOrLatest(source, arguments),
+                        Authors.user(caller.user()), point -> Points.base(source, point).commit(),
+                        new PastStates(replicas, key)).toJson();
                 case RENAME_VERSION -> names(key)
                         .rename(arguments.string(HistoryRequest.VERSION), arguments.string("name")).toJson();
                 case DELETE_VERSION -> {
@@ -93,6 +95,7 @@ public final class History {
                     yield JsonObject.EMPTY;
                 }
 
+                case ERASE -> erasures.erase(key, pointOrLatest(source, arguments));
                 case RESTORE -> restores.answer(caller, replay(key, source).restore(arguments));
             };
         } catch (HistoryException e) {
@@ -108,6 +111,15 @@ public final class History {
         return JsonObject.of("html", JsonValue.of(writer.toHtml(changes)));
     }
 
+    private static int pointOrLatest(StoredHistory source, JsonObject arguments)
+            throws ProtocolException, HistoryException {
+        return arguments.has("sequenceNumber") ? Points.read(source, arguments, "sequenceNumber") : source.head();
+    }
+
+    Erasures erasures() {
+        return erasures;
+    }
+
     private VersionNames names(DocumentKey key) {
         return new VersionNames(documents, key);
     }
@@ -116,10 +128,10 @@ public final class History {
         return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes());
     }
 
-    private StoredHistory source(DocumentKey key) throws Refusal, StoreException {
+    private StoredHistory source(DocumentKey key, int permitted) throws Refusal, StoreException {
         DocumentStore.Header header = store.header(key);
         if (header != null) {
-            return new StoredHistory(store, key, header, chains);
+            return new StoredHistory(store, key, header, chains, permitted);
         }
         try {
             throw index.hasLocalFirst(key)

@@ -33,7 +33,7 @@ final class HistoryRoutes {
         return switch (request) {
             case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS -> Permission.DOCUMENT_READER;
             case SAVE_VERSION -> Permission.DOCUMENT_WRITER;
-            case RENAME_VERSION, DELETE_VERSION -> Permission.MANAGING_TOKEN;
+            case RENAME_VERSION, DELETE_VERSION, ERASE -> Permission.MANAGING_TOKEN;
             case RESTORE -> Permission.DOCUMENT_EDITOR;
         };
     }

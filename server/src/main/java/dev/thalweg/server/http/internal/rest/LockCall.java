@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries a {@link LockRequest} to the owner of a document.
+ * Carries a {@link LockRequest}, or another request that travels like one, to the owner of a document.
  *
  * @param response receives that of the owner
  */
@@ -35,8 +35,8 @@ record LockCall(TokenClaims claims, Loop loop, CompletableFuture<ConnectError> r
     @Override
     public void connected(DocumentConnection connection) {
         connection.leave();
-        response.complete(new ConnectError(503, "The document is on a server of an earlier release, which lacks this lock;"
-                + " try again when all servers are upgraded", 10));
+        response.complete(new ConnectError(503, "The document is on a server of an earlier release, which cannot"
+                + " do this; try again when all servers are upgraded", 10));
     }
 
     @Override

@@ -59,8 +59,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
      */
     public JsonObject answer(ManagementRequest request, String tenant, String target, JsonObject arguments)
             throws Refusal, ProtocolException, StoreException {
-        DocumentKey key = new DocumentKey(tenant,
-                request == ManagementRequest.LIST ? "" : checked("the id or name", target));
+        DocumentKey key = new DocumentKey(tenant, request.hasTarget() ? checked("the id or name", target) : "");
         try {
             return switch (request) {
                 case LOCK -> lock(key, LockArguments.read(arguments));
@@ -70,6 +69,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
                         arguments.optionalInteger("limit", 1, MAX_LIMIT, DEFAULT_LIMIT));
                 case EDITS -> edits(key, arguments.has("created") ? arguments.number("created") : 0,
                         arguments.optionalInteger("from", 0, Integer.MAX_VALUE, 0));
+                case REPLACE_USER -> history.erasures().replaceUser(managed(), tenant, after(arguments), arguments);
                 case POLL_FEED -> poll(tenant, target, arguments);
                 case DELETE_FEED -> JsonObject.of("deleted", JsonValue.of(feeds().delete(tenant, target)));
             };
@@ -81,7 +81,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         }
     }
 
-    private static String checked(String name, String id) throws ProtocolException {
+    static String checked(String name, String id) throws ProtocolException {
         try {
             return Authority.checked(name, id);
         } catch (IllegalArgumentException e) {
@@ -158,7 +158,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         return JsonObject.of("sequenceNumber", JsonValue.of(Integer.parseInt(response.message())));
     }
 
-    private static <T> T await(CompletableFuture<T> future) throws Refusal, InterruptedException {
+    static <T> T await(CompletableFuture<T> future) throws Refusal, InterruptedException {
         try {
             return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

@@ -111,9 +111,10 @@ public final class RestRoutes {
         List<String> path = request.path();
         Match<ManagementRequest> managing = ManagementRoutes.TABLE.find(request.method(), path);
         Match<HistoryRequest> past = HistoryRoutes.TABLE.find(request.method(), path);
-        // Deleting a document or a version makes space.
+        // Deleting a document, a version or a history makes space.
         boolean frees = managing != null && managing.handler() == ManagementRequest.DELETE
-                || past != null && past.handler() == HistoryRequest.DELETE_VERSION;
+                || past != null && (past.handler() == HistoryRequest.DELETE_VERSION
+                        || past.handler() == HistoryRequest.ERASE);
         String full = request.method().equals("GET") || frees ? null : store.full();
         if (full != null) {
             throw new Refusal(507, full);
@@ -224,7 +225,7 @@ public final class RestRoutes {
                 from--;
             }
         }
-        List<LoggedMessage> messages = documents.history(key(call), from, to);
+        List<LoggedMessage> messages = documents.history(key(call), call.claims().scopes(), from, to);
         String json = "[" + String.join(",", messages.stream().map(LoggedMessage::json).toList()) + "]";
         return RestResponse.ok(levee ? "{\"value\":" + json + "}" : json);
     }

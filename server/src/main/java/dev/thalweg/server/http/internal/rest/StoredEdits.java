@@ -1,5 +1,6 @@
 package dev.thalweg.server.http.internal.rest;
 
+import dev.thalweg.history.internal.AnchorMoves;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
@@ -18,7 +19,7 @@ import java.util.Set;
  *
  * @param last the sequence number of the last one, or 0 if there is none
  * @param complete false if the beginning of the range has been deleted
- * @param clients the connections that have sent them
+ * @param clients the connections that have sent them, except those that have only moved the anchors of comments
  */
 record StoredEdits(int last, boolean complete, Set<String> clients) {
     private static final int FIRST_STEP = 2000;
@@ -40,7 +41,9 @@ record StoredEdits(int last, boolean complete, Set<String> clients) {
             SequencedMessage message = logged.shapesQuorum() ? null : logged.read();
             if (message != null && message.type() == MessageType.OP && message.clientId() != null) {
                 last = message.sequenceNumber();
-                clients.add(message.clientId());
+                if (!AnchorMoves.only(message)) {
+                    clients.add(message.clientId());
+                }
             }
         }
         return new StoredEdits(last, stored >= end - after, clients);

@@ -32,11 +32,15 @@ final class StoredHistory implements HistorySource<StoreException> {
     private final DocumentKey key;
     private final DocumentStore.Header header;
     private final SummaryChains chains;
+    private final int permitted;
     private final SummaryStore objects;
     private final long started = System.nanoTime();
     private @Nullable List<Base> bases;
 
-    StoredHistory(DocumentStore store, DocumentKey key, DocumentStore.Header header, SummaryChains chains) {
+    /** @param permitted the first point that the caller may read, see {@link HistoryLimits} */
+    StoredHistory(DocumentStore store, DocumentKey key, DocumentStore.Header header, SummaryChains chains,
+            int permitted) {
+        this.permitted = permitted;
         this.store = store;
         this.key = key;
         this.header = header;
@@ -72,7 +76,7 @@ final class StoredHistory implements HistorySource<StoreException> {
             int complete = first == null ? head() : first.sequenceNumber() - 1;
             int oldest = 0;
             // Retention deletes messages before the summaries that need them.
-            while (oldest < all.size() - 1 && all.get(oldest).point() < complete) {
+            while (oldest < all.size() - 1 && all.get(oldest).point() < Math.max(complete, permitted)) {
                 oldest++;
             }
             bases = all.subList(oldest, all.size());
@@ -83,7 +87,8 @@ final class StoredHistory implements HistorySource<StoreException> {
     @Override
     public List<JsonObject> versions() throws StoreException {
         try {
-            return NamedVersions.read(store, key).all().reversed().stream().map(NamedVersion::toJson).toList();
+            return NamedVersions.read(store, key).all().reversed().stream()
+                    .filter(version -> version.sequenceNumber() >= permitted).map(NamedVersion::toJson).toList();
         } catch (ProtocolException e) {
             // The request is not at fault.
             throw new StoreException("the named versions of " + key + " are damaged: " + e.getMessage(), e);

@@ -45,11 +45,12 @@ final class SummaryRoutes {
      * @param reserved bytes of memory for the response
      * @throws MemoryNeeded if it needs more
      */
-    RestResponse read(DocumentKey key, String version, long reserved)
+    RestResponse read(DocumentKey key, List<String> scopes, String version, long reserved)
             throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
         String id = version.equals(LATEST) ? store.ref(key, key.documentId()) : version;
-        if (id == null || !(objects.objects().get(id) instanceof GitCommit commit)) {
+        if (id == null || !documents.limits().permits(key, scopes, id)
+                || !(objects.objects().get(id) instanceof GitCommit commit)) {
             throw new Refusal(404, "No summary " + version);
         }
         List<SummaryStore.Listed> parts = objects.list(commit.tree(), true);
@@ -109,13 +110,18 @@ final class SummaryRoutes {
     }
 
     /** Stores the tree of a summary, which becomes the latest when the service accepts a summarize message with it. */
-    RestResponse write(DocumentKey key, JsonObject body) throws Refusal, ProtocolException, StoreException {
+    RestResponse write(DocumentKey key, List<String> scopes, JsonObject body)
+            throws Refusal, ProtocolException, StoreException {
         String type = body.string("type");
         if (!type.equals("channel")) {
             throw new ProtocolException("type must be channel, because only the service writes others, was '" + type
                     + "'");
         }
         WholeSummary.Upload upload = WholeSummary.readUpload(body);
+        if (upload.parent() != null) {
+            // Its handles would copy parts of that summary.
+            documents.limits().require(key, scopes, upload.parent());
+        }
         String tree = documents.upload(key, upload.tree(), upload.parent());
         return RestResponse.created(JsonObject.of("id", JsonValue.of(tree)));
     }

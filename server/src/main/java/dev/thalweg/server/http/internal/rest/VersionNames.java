@@ -5,6 +5,7 @@ import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Saves, renames and deletes the named versions of one document, on any node. For one request. Blocks. */
 /*
@@ -31,6 +33,13 @@ final class VersionNames {
     /** Finds the commit from which a state is loaded. */
     interface Bases {
         String of(int sequenceNumber) throws HistoryException, ProtocolException, StoreException;
+    }
+
+    /** Changes a version. */
+    interface Rewriter {
+        /** Returns a version whose objects are stored, or null to delete it. */
+        @Nullable
+        NamedVersion apply(NamedVersion version) throws ProtocolException, StoreException;
     }
 
     private final DocumentStorage documents;
@@ -54,7 +63,7 @@ final class VersionNames {
     }
 
     /** Saves a version, or returns the one that has this name and sequence number, so that a request can be repeated. */
-    NamedVersion save(String name, int sequenceNumber, JsonObject user, Bases bases)
+    NamedVersion save(String name, int sequenceNumber, JsonObject user, Bases bases, PastStates states)
             throws Refusal, HistoryException, ProtocolException, StoreException {
         VersionName.require(name);
         while (true) {
@@ -70,24 +79,33 @@ final class VersionNames {
             }
             documents.requireSpace(key.tenantId());
             VersionObjects objects = new VersionObjects(documents, key);
+            String base;
             NamedVersion saved;
             try {
-                saved = objects.build(name, sequenceNumber, user, bases.of(sequenceNumber), before);
+                base = bases.of(sequenceNumber);
+                saved = objects.build(name, sequenceNumber, user, base, before, states.version(base, sequenceNumber));
             } catch (ProtocolException e) {
                 throw incomplete(sequenceNumber, e);
             }
             List<NamedVersion> after = new ArrayList<>(before.all());
             after.add(saved);
             if (replace(before, after, objects.added(), Set.of())) {
-                return verified(saved);
+                return verified(saved, before.withId(base) == null ? base : null);
             }
             abandoned.addAll(objects.own(saved, false));
         }
     }
 
-    /* The retention may have deleted a part of its summary meanwhile. From now on it cannot. */
-    private NamedVersion verified(NamedVersion saved) throws Refusal, ProtocolException, StoreException {
+    /*
+     * The retention may have deleted a part of its summary meanwhile. From now on it cannot. If the summary from which it
+     * was computed is gone, an erasure may have missed it.
+     */
+    private NamedVersion verified(NamedVersion saved, @Nullable String summary)
+            throws Refusal, ProtocolException, StoreException {
         try {
+            if (summary != null && documents.store().objectInfo(key, summary) == null) {
+                throw new ProtocolException("the summary " + summary + " has been deleted");
+            }
             new VersionObjects(documents, key).requireComplete(saved);
             return saved;
         } catch (ProtocolException e) {
@@ -115,15 +133,44 @@ final class VersionNames {
         }
     }
 
-    /** Deletes a version with its messages. The retention deletes the summary and attachments that only it has kept. */
+    /** Deletes a version with its state or its messages. The retention deletes the rest of what only it has kept. */
     void delete(String id) throws Refusal, ProtocolException, StoreException {
         while (true) {
             NamedVersions before = read();
             NamedVersion deleted = existing(before, id);
             Set<String> own = new VersionObjects(documents, key).own(deleted,
                     before.at(deleted.sequenceNumber()).size() == 1);
+            String state = new VersionObjects(documents, key).state(deleted);
             if (replace(before, before.all().stream().filter(each -> !each.id().equals(id)).toList(), List.of(), own)) {
+                if (state != null && documents.store() instanceof ManagedStore store) {
+                    deleteState(store, state);
+                }
                 return;
+            }
+        }
+    }
+
+    private void deleteState(ManagedStore store, String tree) throws StoreException {
+        try {
+            new UnusedObjects(store, key).deleteSummary(tree);
+        } catch (ProtocolException e) {
+            System.getLogger(VersionNames.class.getName()).log(System.Logger.Level.DEBUG,
+                    "The retention deletes the rest of an incomplete version of {0}: {1}", key, e.getMessage());
+        }
+    }
+
+    /** Changes or deletes each version, and returns the deleted ones. The caller deletes their objects. */
+    List<NamedVersion> rewrite(Rewriter rewriter) throws Refusal, ProtocolException, StoreException {
+        while (true) {
+            NamedVersions before = read();
+            List<NamedVersion> kept = new ArrayList<>();
+            List<NamedVersion> deleted = new ArrayList<>();
+            for (NamedVersion version : before.all()) {
+                NamedVersion changed = rewriter.apply(version);
+                (changed == null ? deleted : kept).add(changed == null ? version : changed);
+            }
+            if (kept.equals(before.all()) || replace(before, kept, List.of(), Set.of())) {
+                return deleted;
             }
         }
     }

@@ -17,6 +17,7 @@ import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ObjectInfo;
 import dev.thalweg.storage.ProtocolState;
+import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds and finds the objects of one named version. Blocks. */
 /*
- * A version is a summary together with the later messages up to its sequence number, in the folder .logTail, which clients
- * read as a part of any summary. So saving needs no replica, works for data types that the service does not know, and
- * stores only these messages again.
+ * A version is a summary of its state alone. If the service cannot write that, for example because it does not know a data
+ * type, it is an earlier summary together with the later messages, in the folder .logTail, which clients read as a part of
+ * any summary. Earlier releases saved all versions in that way.
  */
 final class VersionObjects {
     /** The maximum length of the messages after the summary. It is half of what clients parse. */
@@ -40,6 +41,9 @@ final class VersionObjects {
     private static final String SUMMARY = "summary";
     /* The retention follows only the entries of trees, so the commit is listed like a blob. */
     private static final String COMMIT = "commit";
+    /* How the messages of the commits of both forms begin. */
+    private static final String STATE = "Named state @";
+    private static final String WITH_MESSAGES = "Named version @";
 
     private final DocumentStorage documents;
     private final DocumentKey key;
@@ -62,28 +66,67 @@ final class VersionObjects {
      * Builds a version.
      *
      * @param base a summary at or before the sequence number, or a named version at it
+     * @param state its summary with handles to the base, or null if the service cannot write one
      */
-    NamedVersion build(String name, int sequenceNumber, JsonObject user, String base, NamedVersions existing)
-            throws Refusal, ProtocolException, StoreException {
+    NamedVersion build(String name, int sequenceNumber, JsonObject user, String base, NamedVersions existing,
+            SummaryNode.@Nullable Tree state) throws Refusal, ProtocolException, StoreException {
         NamedVersion same = existing.withId(base);
-        List<GitTree.Entry> entries = new ArrayList<>();
         GitCommit start = objects.commit(base);
-        String summary = start.tree();
-        if (same == null) {
-            summary = withMessages(objects.tree(summary), sequenceNumber, entries);
-        } else {
-            entries.addAll(attachments(same));
+        NamedVersion version = new NamedVersion(base, name, sequenceNumber,
+                same == null ? time(sequenceNumber, start) : same.time(), user, "");
+        if (state != null) {
+            return ofState(version, state);
         }
+        List<GitTree.Entry> attachments = new ArrayList<>(same == null ? List.of() : attachments(same));
+        return with(version, WITH_MESSAGES,
+                same == null ? withMessages(objects.tree(start.tree()), sequenceNumber, attachments) : start.tree(),
+                attachments);
+    }
+
+    /** Returns a version with another summary, whose handles refer to its present one. */
+    NamedVersion ofState(NamedVersion version, SummaryNode.Tree state) throws ProtocolException {
+        return with(version, STATE, objects.write(state, version.id()), List.of());
+    }
+
+    /** Returns whether a stored version contains nothing but its state. */
+    boolean isState(NamedVersion version) throws ProtocolException {
+        return objects.commit(version.id()).message().startsWith(STATE);
+    }
+
+    /** Returns a stored version after a redaction. Its id stays unless its summary changes. */
+    NamedVersion redacted(NamedVersion stored, Redaction redaction) throws ProtocolException, StoreException {
+        NamedVersion version = new NamedVersion(stored.id(), stored.name(), stored.sequenceNumber(), stored.time(),
+                redaction.user(stored.user()), stored.tree());
+        String before = objects.commit(stored.id()).tree();
+        String after = redaction.tree(before);
+        redaction.takeAdded().forEach(staged::put);
+        return after.equals(before) ? version
+                : with(version, isState(stored) ? STATE : WITH_MESSAGES, after, attachments(stored));
+    }
+
+    private NamedVersion with(NamedVersion version, String form, String summary, List<GitTree.Entry> attachments)
+            throws ProtocolException {
         // Each version has a commit of its own, because that is its id.
         GitCommit commit = NamedVersions.commit(summary, documents.now(),
-                "Named version @" + sequenceNumber + " " + UUID.randomUUID());
+                form + version.sequenceNumber() + " " + UUID.randomUUID());
+        List<GitTree.Entry> entries = new ArrayList<>(attachments);
         entries.add(new GitTree.Entry(SUMMARY, true, summary));
         entries.add(new GitTree.Entry(COMMIT, false, commit.id()));
         GitTree tree = GitTree.of(entries);
         staged.put(commit);
         staged.put(tree);
-        return new NamedVersion(commit.id(), name, sequenceNumber,
-                same == null ? time(sequenceNumber, start) : same.time(), user, tree.id());
+        return new NamedVersion(commit.id(), version.name(), version.sequenceNumber(), version.time(), version.user(),
+                tree.id());
+    }
+
+    /** Returns the tree of the summary of a stored version that contains nothing but its state, or else null. */
+    @Nullable
+    String state(NamedVersion version) {
+        try {
+            return isState(version) ? objects.commit(version.id()).tree() : null;
+        } catch (ProtocolException | StagedObjects.ReadFailure e) {
+            return null;
+        }
     }
 
     private double time(int sequenceNumber, GitCommit summary) throws ProtocolException, StoreException {

@@ -1,0 +1,165 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.ConnectError;
+import dev.thalweg.server.session.DocumentHost;
+import dev.thalweg.server.session.Loop;
+import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.session.internal.RewriteRequest;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.storage.GitCommit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Erases the history of documents, and replaces users in it. Any node accepts a request, and the owner of each document
+ * performs it. Blocks.
+ *
+ * @param loops returns a loop of the service
+ */
+public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHost host, Supplier<Loop> loops)
+        implements
+            RewriteRequest.Handler {
+    private static final String POINT = "sequenceNumber";
+    private static final int MAX_NAME = 256;
+    private static final int PAGE = 1000;
+    /* A request for a tenant begins no further document after this time. */
+    private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Erases the history of a document before a point that it has reached, and returns the response of the route. */
+    JsonObject erase(DocumentKey key, int point) throws Refusal, StoreException, ProtocolException {
+        return ask(key, JsonObject.of(POINT, JsonValue.of(point)));
+    }
+
+    /**
+     * Replaces a user in a page of the documents of a tenant, and returns the response of the route.
+     *
+     * @param after the id of a document, or empty for the first page
+     */
+    JsonObject replaceUser(ManagedStore store, String tenant, String after, JsonObject body)
+            throws Refusal, StoreException, ProtocolException {
+        JsonObject arguments = JsonObject.builder().put("id", Management.checked("id", body.string("id")))
+                .put("newId", Management.checked("newId", body.string("newId"))).put("newName", name(body)).build();
+        long end = System.nanoTime() + PAGE_NANOS;
+        List<String> changed = new ArrayList<>();
+        List<DocumentKey> page = store.documents(new DocumentKey(tenant, after), PAGE);
+        String next = null;
+        for (DocumentKey key : page) {
+            if (!key.tenantId().equals(tenant)) {
+                break;
+            }
+            if (replaceUser(store, key, arguments)) {
+                changed.add(key.documentId());
+            }
+            if (System.nanoTime() - end > 0 || page.size() == PAGE && key.equals(page.getLast())) {
+                next = key.documentId();
+                break;
+            }
+        }
+        return JsonObject.builder().put("documents", JsonArray.ofStrings(changed)).putIfPresent("next", next).build();
+    }
+
+    private static String name(JsonObject body) throws ProtocolException {
+        String name = body.string("newName");
+        if (name.length() > MAX_NAME) {
+            throw new ProtocolException("newName has " + name.length() + " characters, the limit is " + MAX_NAME);
+        }
+        return name;
+    }
+
+    /* Only the documents that name the user are closed. */
+    private boolean replaceUser(ManagedStore store, DocumentKey key, JsonObject arguments)
+            throws Refusal, StoreException {
+        try {
+            if (!changes(ofUser(key, arguments), store, key)) {
+                return false;
+            }
+            var unused = ask(key, arguments);
+            return true;
+        } catch (ProtocolException e) {
+            throw new Refusal(422, "The document " + key.documentId() + " is damaged: " + e.getMessage());
+        } catch (Refusal e) {
+            if (e.status() == 404) {
+                // It was deleted meanwhile.
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static boolean changes(Redaction redaction, ManagedStore store, DocumentKey key)
+            throws StoreException, ProtocolException {
+        LogReader log = new LogReader(store, key, -1, LogReader.END);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            if (redaction.message(message) != null) {
+                return true;
+            }
+        }
+        // Also those that an interrupted request has replaced but not deleted.
+        NamedVersions versions = NamedVersions.read(store, key);
+        for (String id : store.commits(key)) {
+            if (!id.equals(versions.commit()) && store.object(key, id) instanceof GitCommit commit
+                    && !redaction.commit(commit).equals(commit)) {
+                return true;
+            }
+        }
+        return versions.all().stream().anyMatch(version -> !redaction.user(version.user()).equals(version.user()));
+    }
+
+    private Redaction ofUser(DocumentKey key, JsonObject arguments) throws ProtocolException {
+        return Redaction.ofUser(documents.store(), key, arguments.string("id"), arguments.string("newId"),
+                arguments.string("newName"));
+    }
+
+    private JsonObject ask(DocumentKey key, JsonObject arguments) throws Refusal, StoreException, ProtocolException {
+        LockCall call = new LockCall(new RewriteRequest(arguments).claims(key), loops.get(), new CompletableFuture<>());
+        host.connect(key, call);
+        ConnectError response;
+        try {
+            response = Management.await(call.response());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted", e);
+        }
+        if (response.code() != RewriteRequest.DONE) {
+            throw new Refusal(response.code(), response.message(), (int) Math.ceil(response.retryAfterSeconds()));
+        }
+        return JsonCasts.object(JsonValue.parse(response.message()), "result");
+    }
+
+    @Override
+    public ConnectError rewrite(DocumentKey key, JsonObject arguments) {
+        try {
+            JsonObject result = JsonObject.EMPTY;
+            if (arguments.has(POINT)) {
+                result = new HistoryRewrite(documents, replicas, key, Redaction.ofSurroundings(documents.store(), key))
+                        .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()));
+            } else {
+                new HistoryRewrite(documents, replicas, key, ofUser(key, arguments)).redact();
+            }
+            return new ConnectError(RewriteRequest.DONE, result.toJson());
+        } catch (Refusal e) {
+            return new ConnectError(e.status(), String.valueOf(e.getMessage()), e.status() == 503 ? 1 : 0);
+        } catch (ProtocolException e) {
+            return new ConnectError(422,
+                    "The service cannot read the document " + key.documentId() + ": " + e.getMessage());
+        } catch (StoreException | RuntimeException e) {
+            System.getLogger(Erasures.class.getName()).log(System.Logger.Level.ERROR,
+                    "cannot change the history of " + key, e);
+            return new ConnectError(503, "The history of " + key.documentId()
+                    + " has not been changed completely. Repeat the request; the log of the service has the cause", 1);
+        }
+    }
+}

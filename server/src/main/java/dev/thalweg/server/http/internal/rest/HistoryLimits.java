@@ -1,0 +1,158 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.NamedVersion;
+import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a token that is limited to the history since a time may read: the last summary at that time, and all
+ * after it. Other tokens cost nothing. Thread-safe; blocks.
+ */
+public final class HistoryLimits {
+    /* Ids of all documents together; about 30 MB. */
+    private static final int MAX_CACHED = 200_000;
+    /* After this time, no node still adds a summary with an earlier time. */
+    private static final double SETTLED_SECONDS = 60;
+
+    /* An id can be used again after its document was deleted. */
+    private record Limit(DocumentKey key, double created, long since) {}
+
+    /** The first point of a limit, and the objects that are known to be permitted. */
+    private static final class Permitted {
+        final int oldest;
+        final ObjectSet objects;
+        /* What it has added to the size of the cache. */
+        int counted;
+
+        Permitted(int oldest, ObjectSet objects) {
+            this.oldest = oldest;
+            this.objects = objects;
+        }
+    }
+
+    private final DocumentStore store;
+    private final LongSupplier clock;
+    /* The least recently used one first. */
+    private final Map<Limit, Permitted> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private int size;
+
+    HistoryLimits(DocumentStore store, LongSupplier clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Returns the first point that a token may read: 0 unless it is limited. It gets only the messages after it. */
+    public int oldest(DocumentKey key, List<String> scopes) throws Refusal, StoreException, ProtocolException {
+        Limit limit = limit(key, scopes);
+        return limit == null ? 0 : permitted(limit).oldest;
+    }
+
+    /** Returns whether a token may read an object, if that exists. */
+    public boolean permits(DocumentKey key, List<String> scopes, String id)
+            throws Refusal, StoreException, ProtocolException {
+        Limit limit = limit(key, scopes);
+        if (limit == null) {
+            return true;
+        }
+        Permitted permitted = permitted(limit);
+        synchronized (permitted) {
+            if (permitted.oldest == 0 || permitted.objects.ids().contains(id)) {
+                return true;
+            }
+            boolean found = search(key, permitted, id);
+            grown(limit, permitted, 1 + permitted.objects.ids().size());
+            return found;
+        }
+    }
+
+    /** Throws as for a missing object if a token may not read it. */
+    void require(DocumentKey key, List<String> scopes, String id) throws Refusal, StoreException, ProtocolException {
+        if (!permits(key, scopes, id)) {
+            throw new Refusal(404, "No such object: " + id);
+        }
+    }
+
+    /* Most requests are for the latest summary, or for an attachment that is newer than it. */
+    private boolean search(DocumentKey key, Permitted permitted, String id) throws StoreException, ProtocolException {
+        ObjectSet objects = permitted.objects;
+        Version latest = Version.latest(store, key);
+        if (latest == null) {
+            return false;
+        }
+        objects.add(latest.id());
+        if (!objects.ids().contains(id)) {
+            objects.addAttachmentsAfter(latest.sequenceNumber());
+        }
+        Version summary = latest;
+        while (summary != null && summary.sequenceNumber() >= permitted.oldest && !objects.ids().contains(id)) {
+            objects.add(summary.id());
+            summary = summary.previous(store, key);
+        }
+        for (NamedVersion version : NamedVersions.read(store, key).all()) {
+            if (version.sequenceNumber() >= permitted.oldest && !objects.ids().contains(id)) {
+                objects.add(version.tree());
+            }
+        }
+        return objects.ids().contains(id);
+    }
+
+    private @Nullable Limit limit(DocumentKey key, List<String> scopes) throws Refusal, StoreException {
+        long since = -1;
+        for (String scope : scopes) {
+            if (scope.startsWith(HistoryRequest.SINCE)) {
+                String seconds = scope.substring(HistoryRequest.SINCE.length());
+                if (!seconds.matches("[0-9]{1,11}")) {
+                    throw new Refusal(403, "The scope " + scope + " must end with seconds since 1970, of 1 to 11 digits");
+                }
+                since = Math.max(since, Long.parseLong(seconds));
+            }
+        }
+        DocumentStore.Header header = since < 0 ? null : store.header(key);
+        return header == null ? null : new Limit(key, header.created(), since);
+    }
+
+    private Permitted permitted(Limit limit) throws StoreException, ProtocolException {
+        synchronized (this) {
+            Permitted known = cached.get(limit);
+            if (known != null) {
+                return known;
+            }
+        }
+        Version summary = Version.latest(store, limit.key());
+        while (summary != null && summary.commit().seconds() > limit.since()) {
+            summary = summary.previous(store, limit.key());
+        }
+        Permitted found = new Permitted(summary == null ? 0 : summary.sequenceNumber(),
+                new ObjectSet(store, limit.key()));
+        if (limit.since() + SETTLED_SECONDS < clock.getAsLong() / 1000.0) {
+            synchronized (this) {
+                cached.putIfAbsent(limit, found);
+                grown(limit, found, 1);
+            }
+        }
+        return found;
+    }
+
+    private synchronized void grown(Limit limit, Permitted permitted, int count) {
+        if (permitted.equals(cached.get(limit))) {
+            size += count - permitted.counted;
+            permitted.counted = count;
+        }
+        for (Iterator<Permitted> eldest = cached.values().iterator(); size > MAX_CACHED && cached.size() > 1;) {
+            size -= eldest.next().counted;
+            eldest.remove();
+        }
+    }
+}

@@ -1,0 +1,271 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.StagedObjects;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.LogRewrite;
+import dev.thalweg.server.storage.internal.NamedVersion;
+import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.storage.GitCommit;
+import dev.thalweg.storage.GitObject;
+import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.SummaryStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the stored history of one document, on its owner and while it is closed. For one request. Blocks. */
+/*
+ * Summaries cannot change, so it stores a new chain of them, and makes that the document's in one transaction. Each step
+ * leaves a valid document, and a repeated request completes an interrupted one.
+ */
+final class HistoryRewrite {
+    /* The parents of the summary with which an erased history begins. Without any, it would be that of the creation. */
+    private static final List<String> ERASED = List.of("0".repeat(40));
+    private static final int MESSAGES_PER_DELETION = 1000;
+
+    private final DocumentStorage documents;
+    private final ManagedStore store;
+    private final LogRewrite.Store rewriting;
+    private final DocumentKey key;
+    private final Redaction redaction;
+    private final PastStates states;
+    private final int head;
+    /* The summaries, the oldest first. */
+    private final List<Version> chain = new ArrayList<>();
+    /* For each of them that has been dealt with, the commit that takes its place. */
+    private final Map<String, String> commits = new HashMap<>();
+
+    HistoryRewrite(DocumentStorage documents, Replicas replicas, DocumentKey key, Redaction redaction)
+            throws Refusal, StoreException, ProtocolException {
+        if (!(documents.store() instanceof ManagedStore managed && managed instanceof LogRewrite.Store changeable)) {
+            throw new Refusal(501, "The store of this service cannot change the history of documents");
+        }
+        this.documents = documents;
+        this.key = key;
+        this.redaction = redaction;
+        store = managed;
+        rewriting = changeable;
+        states = new PastStates(replicas, key);
+        head = documents.existing(key).headSequenceNumber();
+        for (Version each = Version.latest(store, key); each != null; each = each.previous(store, key)) {
+            chain.add(each);
+        }
+        Collections.reverse(chain);
+        if (chain.isEmpty()) {
+            throw new ProtocolException("it has no summary");
+        }
+    }
+
+    /** Applies the redaction to everything that is stored. */
+    void redact() throws Refusal, StoreException, ProtocolException {
+        redactSummaries();
+        activate(0);
+        moveClientRefs(commit -> store(commit, commit.tree(), commit.parents()));
+        var unused = rewriteVersions(0, false);
+        new UnusedObjects(store, key).deleteAll(-1);
+        rewriting.overwriteJournals();
+    }
+
+    /** Erases the history before a point, applies the redaction to the rest, and returns the response of the route. */
+    JsonObject erase(int wanted) throws Refusal, StoreException, ProtocolException {
+        Version first = chain.getFirst();
+        int oldest = first.sequenceNumber();
+        if (oldest >= wanted && (oldest == 0 || first.commit().parents().equals(ERASED))) {
+            redactSummaries();
+        } else {
+            oldest = rebuildSummaries(wanted);
+        }
+        activate(oldest);
+        moveClientRefs(commit -> latest());
+        List<JsonValue> deleted = rewriteVersions(wanted, true).reversed().stream().<JsonValue>map(NamedVersion::toJson)
+                .toList();
+        new UnusedObjects(store, key).deleteAll(oldest);
+        deleteMessages(oldest);
+        rewriting.overwriteJournals();
+        return JsonObject.builder().put("oldest", oldest).put("deletedVersions", new JsonArray(deleted)).build();
+    }
+
+    private void redactSummaries() throws StoreException, ProtocolException {
+        List<String> parents = chain.getFirst().commit().parents();
+        for (Version summary : chain) {
+            commits.put(summary.id(), store(summary.commit(), summary.commit().tree(), parents));
+            parents = List.of(replacement(summary));
+        }
+    }
+
+    /* Returns the point of the new first summary. */
+    private int rebuildSummaries(int wanted) throws Refusal, StoreException, ProtocolException {
+        // Retention deletes messages before the summaries that need them.
+        List<LoggedMessage> log = store.messages(key, -1, Integer.MAX_VALUE, 1);
+        int complete = log.isEmpty() ? head : log.getFirst().sequenceNumber() - 1;
+        int from = Math.max(wanted, chain.stream().mapToInt(Version::sequenceNumber).filter(point -> point >= complete)
+                .findFirst().orElse(head));
+        ErasurePoint start = ErasurePoint.find(store, key, base(from).sequenceNumber(), from);
+        int point = start.point();
+        SequencedMessage last = message(point);
+        if (point == head && last != null && last.type() == MessageType.OP) {
+            // The last message of a log cannot be deleted. A leave follows it when the document is next loaded.
+            throw new Refusal(503, "The document is being restarted", 1);
+        }
+        Version base = base(point);
+        ReplicaPast past = states.load(base.id(), point, start.lastEdit());
+        LogReader later = new LogReader(store, key, point, head);
+        for (LoggedMessage message = later.next(); message != null; message = later.next()) {
+            past.keepWhatIsUsedBy(message.read());
+        }
+        Set<String> removed = past.unreferenced();
+        GitCommit first = NamedVersions.commit(base.commit().tree(),
+                last == null ? base.commit().seconds() * 1000 : last.timestamp(), "History erased before " + point);
+        String previous = store(first, write(PastStates.summary(past, removed, past.protocol()), base), ERASED);
+        for (Version summary : chain) {
+            if (summary.sequenceNumber() > point) {
+                ReplicaPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
+                previous = store(summary.commit(), write(PastStates.summary(own, removed, summary.state()), summary),
+                        List.of(previous));
+            }
+            commits.put(summary.id(), previous);
+        }
+        return point;
+    }
+
+    private Version base(int point) {
+        return chain.reversed().stream().filter(summary -> summary.sequenceNumber() <= point).findFirst()
+                .orElse(chain.getFirst());
+    }
+
+    private @Nullable SequencedMessage message(int sequenceNumber) throws StoreException, ProtocolException {
+        List<LoggedMessage> found = store.messages(key, sequenceNumber - 1, sequenceNumber + 1, 1);
+        return found.isEmpty() ? null : found.getFirst().read();
+    }
+
+    /* Stores a tree with handles to a summary, and returns its id. */
+    private String write(SummaryNode.Tree tree, Version base) throws StoreException, ProtocolException {
+        StagedObjects staged = new StagedObjects(store, key);
+        String id = new SummaryStore(staged).write(tree, base.id());
+        documents.put(key, staged.objects());
+        return id;
+    }
+
+    /* Stores a commit like another one, whose tree is the redaction of a stored one, and returns its id. */
+    private String store(GitCommit like, String tree, List<String> parents) throws StoreException, ProtocolException {
+        GitCommit commit = redaction
+                .commit(new GitCommit(tree, parents, like.author(), like.email(), like.seconds(), like.message()));
+        if (!commit.equals(like)) {
+            List<GitObject> objects = new ArrayList<>(redaction.takeAdded());
+            objects.add(commit);
+            documents.put(key, objects);
+        }
+        return commit.id();
+    }
+
+    private String replacement(Version summary) {
+        return Objects.requireNonNull(commits.get(summary.id()));
+    }
+
+    private String latest() {
+        return replacement(chain.getLast());
+    }
+
+    /* Redacts the messages after a sequence number, and then makes the new summaries those of the document. */
+    private void activate(int after) throws Refusal, StoreException, ProtocolException {
+        LogReader log = new LogReader(store, key, after, head);
+        for (List<LoggedMessage> page = log.nextPage(); !page.isEmpty(); page = log.nextPage()) {
+            List<LoggedMessage> changed = page.stream().map(redaction::message).filter(Objects::nonNull).toList();
+            if (!changed.isEmpty()) {
+                rewrite(changed, null);
+            }
+        }
+        // The retention may have deleted a part meanwhile.
+        SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
+        objects.requireComplete(objects.commit(latest()).tree(), null);
+        // The service reads the acknowledgements after the latest summary, and needs the commits that they name.
+        List<LoggedMessage> acknowledgements = new ArrayList<>();
+        for (LoggedMessage logged : store.quorumMessages(key, chain.getLast().sequenceNumber(), head + 1)) {
+            SequencedMessage message = logged.read();
+            if (message.type() == MessageType.SUMMARY_ACK && message.body() instanceof MessageBody.SummaryAck ack) {
+                acknowledgements.add(new LoggedMessage(logged.sequenceNumber(), true,
+                        logged.json().replace(ack.handle(), commits.getOrDefault(ack.handle(), latest()))));
+            }
+        }
+        rewrite(acknowledgements, new RefChange(key, key.documentId(), chain.getLast().id(), latest(), Set.of()));
+    }
+
+    private void rewrite(List<LoggedMessage> messages, @Nullable RefChange ref) throws Refusal, StoreException {
+        if (!rewriting.rewrite(new LogRewrite(key, head, messages, ref))) {
+            throw new Refusal(503, "Another server has changed the document meanwhile", 1);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Target {
+        String of(GitCommit commit) throws StoreException, ProtocolException;
+    }
+
+    /* Some drivers set refs of their own to the summaries that they upload. */
+    private void moveClientRefs(Target target) throws Refusal, StoreException, ProtocolException {
+        for (Map.Entry<String, String> ref : store.refs(key).entrySet()) {
+            if (!ref.getKey().equals(key.documentId()) && !ref.getKey().equals(NamedVersions.REF)
+                    && store.object(key, ref.getValue()) instanceof GitCommit commit) {
+                rewrite(List.of(), new RefChange(key, ref.getKey(), ref.getValue(), target.of(commit), Set.of()));
+            }
+        }
+    }
+
+    /**
+     * Deletes the versions before a point, redacts the others, and returns the deleted ones.
+     *
+     * @param statesOnly whether those that contain operations are replaced by their states
+     */
+    private List<NamedVersion> rewriteVersions(int from, boolean statesOnly)
+            throws Refusal, StoreException, ProtocolException {
+        return new VersionNames(documents, key).rewrite(version -> {
+            if (version.sequenceNumber() < from) {
+                return null;
+            }
+            NamedVersion kept = version;
+            VersionObjects objects = new VersionObjects(documents, key);
+            SummaryNode.Tree state = statesOnly && !objects.isState(version)
+                    ? states.version(version.id(), version.sequenceNumber()) : null;
+            if (state != null) {
+                kept = objects.ofState(version, state);
+                documents.put(key, objects.added());
+                objects = new VersionObjects(documents, key);
+            }
+            kept = objects.redacted(kept, redaction);
+            if (!objects.added().isEmpty()) {
+                documents.put(key, objects.added());
+            }
+            return kept;
+        });
+    }
+
+    /* The message at the point lets a client that has seen it continue. An operation can contain what it has deleted. */
+    private void deleteMessages(int oldest) throws StoreException, ProtocolException {
+        SequencedMessage last = message(oldest);
+        int before = last != null && last.type() == MessageType.OP ? oldest + 1 : oldest;
+        int deleted;
+        do {
+            deleted = store.deleteMessages(key, before, MESSAGES_PER_DELETION);
+        } while (deleted > 0);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StagedObjects;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.storage.ProtocolState;
+import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.SummaryStore;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the states of one document without what was deleted before them. Blocks. */
+record PastStates(Replicas replicas, DocumentKey key) {
+    /**
+     * Loads a point, and forgets its edits up to a sequence number.
+     *
+     * @param base a summary at or before the point, or a named version at it
+     * @throws ProtocolException if the service cannot read the document, or cannot summarize it at this point
+     */
+    ReplicaPast load(String base, int point, int until) throws StoreException, ProtocolException {
+        SummaryStore objects = new SummaryStore(new StagedObjects(replicas.store(), key));
+        try {
+            Replica replica = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
+                    new StoredSummary(base, objects.readWithoutAttachments(objects.commit(base).tree())),
+                    replicas.maxBytes(), new HashMap<>()));
+            replicas.follow(key, replica, point);
+            ReplicaPast past = replica.past();
+            String refusal = replica.sequenceNumber() == point ? past.forgetEdits(until)
+                    : "the log has a gap after " + replica.sequenceNumber();
+            if (refusal != null) {
+                throw new ProtocolException(refusal);
+            }
+            return past;
+        } catch (Replica.TooLarge e) {
+            throw new ProtocolException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns a complete summary that leaves out some structures and attachments. */
+    static SummaryNode.Tree summary(ReplicaPast past, Set<String> removed, ProtocolState protocol) {
+        Map<String, SummaryNode> entries = new LinkedHashMap<>(past.write(removed).entries());
+        entries.put(ProtocolState.FOLDER, protocol.toSummary());
+        return new SummaryNode.Tree(entries);
+    }
+
+    /** Returns the summary of a named version, with handles to its base, or null if the service cannot write one. */
+    SummaryNode.@Nullable Tree version(String base, int point) throws StoreException {
+        ReplicaPast past;
+        try {
+            past = load(base, point, point);
+        } catch (ProtocolException unreadable) {
+            return null;
+        }
+        ProtocolState quorum = past.protocol();
+        // Tasks and queues name the members by their connections, so these stay, but not their users.
+        List<ProtocolState.Member> members = quorum.members().stream()
+                .map(member -> new ProtocolState.Member(member.clientId(),
+                        member.client().granted(JsonObject.of("id", JsonValue.of("")), List.of()),
+                        member.sequenceNumber()))
+                .toList();
+        return summary(past, past.unreferenced(),
+                new ProtocolState(point, point, members, quorum.proposals(), quorum.values()));
+    }
+}
