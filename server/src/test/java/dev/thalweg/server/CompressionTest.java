@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,29 @@ class CompressionTest {
     private static String padded(int length) {
         String event = "42[\"submitOp\",\"nobody\",[]]";
         return event + " ".repeat(length - event.length());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void messagesCanEndWithAFinalBlockAndStillReferToEarlierOnes(boolean emptyBlockFollows) throws Exception {
+        try (TestServer server = TestServer.start(); DeflateClient client = new DeflateClient(server, OFFER)) {
+            String earlier = "";
+            for (String probe : List.of("upstream", "upstream and downstream", "downstream again")) {
+                // A ping, which the service answers with the same text.
+                String message = "2" + probe;
+                Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
+                deflater.setDictionary(earlier.getBytes(StandardCharsets.UTF_8));
+                deflater.setInput(message.getBytes(StandardCharsets.UTF_8));
+                deflater.finish();
+                byte[] payload = new byte[100];
+                int length = deflater.deflate(payload) + (emptyBlockFollows ? 1 : 0);
+                deflater.end();
+                client.send(DeflateClient.FINAL | DeflateClient.COMPRESSED | DeflateClient.TEXT,
+                        Arrays.copyOf(payload, length));
+                assertThat(client.await(probe)).isEqualTo("3" + probe);
+                earlier += message;
+            }
+        }
     }
 
     @Test

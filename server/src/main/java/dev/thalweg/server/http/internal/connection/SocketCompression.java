@@ -4,13 +4,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtensionData;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtensionDecoder;
+import io.netty.handler.codec.http.websocketx.extensions.WebSocketExtensionEncoder;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketServerExtension;
 import io.netty.handler.codec.http.websocketx.extensions.WebSocketServerExtensionHandler;
 import io.netty.handler.codec.http.websocketx.extensions.compression.PerMessageDeflateServerExtensionHandshaker;
@@ -19,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Negotiates {@code permessage-deflate} (RFC 7692) for a connection that may become a WebSocket, and limits what Netty
- * inflates for it. The handshaker of Vert.x would inflate a frame to any size. Used on the connection's loop only.
+ * Negotiates {@code permessage-deflate} (RFC 7692) for a connection that may become a WebSocket, and limits what is
+ * inflated for it. The handshaker of Vert.x would inflate a frame to any size. Used on the connection's loop only.
  */
 public final class SocketCompression extends ChannelInboundHandlerAdapter {
     /** Bytes that a socket with compression needs: the state of zlib's inflater, and the last bytes that were sent. */
@@ -55,7 +54,7 @@ public final class SocketCompression extends ChannelInboundHandlerAdapter {
         ChannelPipeline pipeline = channel.pipeline();
         ChannelHandlerContext original = pipeline.context(WebSocketServerExtensionHandler.class);
         if (original != null) {
-            // Netty adds its inflater between these two.
+            // Netty adds the inflater between these two.
             pipeline.addAfter(original.name(), null, this).replace(original.name(), original.name(),
                     new WebSocketServerExtensionHandler(this::negotiate));
         }
@@ -70,9 +69,8 @@ public final class SocketCompression extends ChannelInboundHandlerAdapter {
     private @Nullable WebSocketServerExtension negotiate(WebSocketExtensionData offer) {
         WebSocketServerExtension extension;
         try {
-            // One more byte, because Netty cannot tell a full buffer from one that is too small.
             extension = new PerMessageDeflateServerExtensionHandshaker(UNUSED_LEVEL, false, CLIENT_WINDOW_BITS, false,
-                    true, (int) Math.min(Integer.MAX_VALUE, maxFrame + 1L)).handshakeExtension(offer);
+                    true, maxFrame).handshakeExtension(offer);
         } catch (NumberFormatException e) {
             return null;
         }
@@ -80,19 +78,43 @@ public final class SocketCompression extends ChannelInboundHandlerAdapter {
             reserved = true;
             channel.closeFuture().addListener(closed -> sockets.release());
         }
-        return reserved ? extension : null;
+        return reserved && extension != null ? new Extension(extension, maxFrame) : null;
+    }
+
+    /** What Netty has negotiated, with another decoder. */
+    private record Extension(WebSocketServerExtension negotiated, int maxFrame) implements WebSocketServerExtension {
+        @Override
+        public WebSocketExtensionData newReponseData() {
+            return negotiated.newReponseData();
+        }
+
+        @Override
+        public int rsv() {
+            return negotiated.rsv();
+        }
+
+        @Override
+        public WebSocketExtensionEncoder newExtensionEncoder() {
+            return negotiated.newExtensionEncoder();
+        }
+
+        @Override
+        public WebSocketExtensionDecoder newExtensionDecoder() {
+            return new MessageInflater(maxFrame);
+        }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof WebSocketFrame frame) {
             if (frame.rsv() != 0) {
-                fail(context, WebSocketCloseStatus.PROTOCOL_ERROR, "A frame uses an extension that was not negotiated");
+                fail(context, new MessageInflater.Refused(WebSocketCloseStatus.PROTOCOL_ERROR,
+                        "A frame uses an extension that was not negotiated"));
             } else if (reserved && !authenticated.getAsBoolean()) {
                 // Otherwise each kilobyte from anybody could make the service inflate and parse a megabyte.
                 anonymousBytes += frame.content().readableBytes();
                 if (anonymousBytes > maxFrame) {
-                    fail(context, WebSocketCloseStatus.MESSAGE_TOO_BIG, tooLarge());
+                    fail(context, MessageInflater.tooLarge(maxFrame));
                 }
             }
             if (failed && !(frame instanceof CloseWebSocketFrame)) {
@@ -105,25 +127,14 @@ public final class SocketCompression extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (failed) {
-            // Removing the inflater reports its error again.
-            return;
-        }
-        if (!reserved || !(cause instanceof CodecException) || cause instanceof CorruptedWebSocketFrameException) {
+        if (cause instanceof MessageInflater.Refused refused) {
+            fail(context, refused);
+        } else if (!failed) {
             context.fireExceptionCaught(cause);
-        } else if (String.valueOf(cause.getMessage()).contains("maximum size")) {
-            // Netty has no separate exception for it.
-            fail(context, WebSocketCloseStatus.MESSAGE_TOO_BIG, tooLarge());
-        } else {
-            fail(context, WebSocketCloseStatus.INVALID_PAYLOAD_DATA, "A compressed frame is invalid");
         }
     }
 
-    private String tooLarge() {
-        return "The inflated data is larger than the limit of " + maxFrame + " bytes";
-    }
-
-    private void fail(ChannelHandlerContext context, WebSocketCloseStatus status, String reason) {
+    private void fail(ChannelHandlerContext context, MessageInflater.Refused reason) {
         if (failed) {
             return;
         }
@@ -132,6 +143,6 @@ public final class SocketCompression extends ChannelInboundHandlerAdapter {
         if (context.pipeline().get(WebSocketExtensionDecoder.class) != null) {
             context.pipeline().remove(WebSocketExtensionDecoder.class);
         }
-        context.fireExceptionCaught(new CorruptedWebSocketFrameException(status, reason));
+        context.fireExceptionCaught(reason.closing());
     }
 }
