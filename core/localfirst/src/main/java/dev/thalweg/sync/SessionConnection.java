@@ -298,6 +298,11 @@ final class SessionConnection {
         }
 
         @Override
+        public boolean awaitsPush() {
+            return transport.awaitsPush();
+        }
+
+        @Override
         public void clock(double now, boolean periodic) {
             session.clock(now, Double.isNaN(joinedAt));
             if (periodic && !transport.heartbeat()) {

@@ -7,6 +7,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
+import dev.thalweg.platform.internal.UnansweredEdits;
 import dev.thalweg.sync.internal.HubConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class SessionSocket implements TextSocket.Listener {
 
     private final Platform platform;
     private final Owner owner;
+    private final UnansweredEdits unanswered;
     private final TextSocket socket;
     private @Nullable Subscription timer;
     private double timerAt;
@@ -49,6 +51,9 @@ final class SessionSocket implements TextSocket.Listener {
          */
         void joined();
 
+        /** Returns whether edits were sent on the socket and have no response yet. */
+        boolean awaitsPush();
+
         void received(JsonValue message);
 
         void received(byte[] frame);
@@ -77,6 +82,8 @@ final class SessionSocket implements TextSocket.Listener {
     SessionSocket(Platform platform, String url, Owner owner) {
         this.platform = platform;
         this.owner = owner;
+        unanswered = new UnansweredEdits(platform.timers(), owner::awaitsPush, this::ping,
+                () -> lose(0, "the service has answered neither an edit nor a ping"));
         expect(CONNECT_MILLIS);
         socket = platform.sockets().open(url, this);
     }
@@ -91,12 +98,20 @@ final class SessionSocket implements TextSocket.Listener {
     }
 
     void send(byte[] frame) {
+        if (owner.awaitsPush()) {
+            unanswered.sent(frame.length);
+        }
         socket.sendBytes(frame);
+    }
+
+    private void ping() {
+        socket.send(HubConnection.PING);
     }
 
     void close() {
         if (!over) {
             over = true;
+            unanswered.cancel();
             if (timer != null) {
                 timer.cancel();
             }
@@ -127,6 +142,7 @@ final class SessionSocket implements TextSocket.Listener {
         Heartbeat beat = Heartbeat.read(message);
         beats |= beat != null;
         if (beat != null) {
+            unanswered.received(beat.bytes());
             expect(Heartbeat.timeout(beat.bytes()));
             owner.clock(beat.now(), beat.bytes() == 0);
             return;
@@ -146,7 +162,7 @@ final class SessionSocket implements TextSocket.Listener {
             return;
         }
         if (text.equals(HubConnection.PONG)) {
-            owner.clock(Double.NaN, true);
+            owner.clock(Double.NaN, !beats);
             return;
         }
         if (HubMessages.isTokenExpiring(message)) {
@@ -173,6 +189,7 @@ final class SessionSocket implements TextSocket.Listener {
         } else if (!over) {
             heard();
             owner.received(bytes);
+            unanswered.received(0);
         }
     }
 
@@ -186,6 +203,7 @@ final class SessionSocket implements TextSocket.Listener {
     /* A server that has neither heartbeats nor binary messages does not know pings, and may be silent for any time. */
     private void heard() {
         pinged = false;
+        unanswered.received(0);
         expect(beats ? Heartbeat.timeout(0) : binary ? Heartbeat.INTERVAL_MILLIS : Double.POSITIVE_INFINITY);
     }
 

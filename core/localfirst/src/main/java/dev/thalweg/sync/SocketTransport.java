@@ -105,6 +105,11 @@ final class SocketTransport implements SyncTransport {
         return pending;
     }
 
+    /** Returns whether the last request on the WebSocket is a push. */
+    boolean awaitsPush() {
+        return !requests.isEmpty() && requests.getLast().frame.type() == Frames.EVENTS;
+    }
+
     /** Counts a heartbeat. Returns false if the service has not responded to a request for too long. */
     boolean heartbeat() {
         heartbeats = requests.isEmpty() ? 0 : heartbeats + 1;

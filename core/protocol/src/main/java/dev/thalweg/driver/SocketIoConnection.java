@@ -9,11 +9,14 @@ import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.UnansweredEdits;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.wire.ClientFrames;
 import dev.thalweg.wire.ServerEvent;
 import dev.thalweg.wire.ServerFrames;
@@ -45,12 +48,15 @@ final class SocketIoConnection implements DeltaConnection {
     private final DeltaListener listener;
     private final SocketIoClientSession session;
     private final Subscription connectTimeout;
+    private final UnansweredEdits unanswered;
     private final List<Runnable> early = new ArrayList<>();
     private @Nullable Subscription pingTimeout;
     private @Nullable TextSocket socket;
     private @Nullable EarlySocket prepared;
     private @Nullable Connected connected;
     private String stage = "the token";
+    /* The client sequence number of the last edit, or 0 once the service has answered it. */
+    private int awaited;
     private boolean pipelined;
     private boolean entered;
     private boolean over;
@@ -67,6 +73,8 @@ final class SocketIoConnection implements DeltaConnection {
         Timers timers = platform.timers();
         connectTimeout = timers.schedule(options.connectTimeoutMillis(), () -> finish(Failure.temporary(0,
                 where() + " did not respond in time: still waiting for " + stage)));
+        unanswered = new UnansweredEdits(timers, () -> awaited > 0, () -> send(ClientFrames.ping(0)),
+                () -> finish(Failure.temporary(0, where() + " has answered neither an edit nor a ping")));
         timers.schedule(0, this::begin);
     }
 
@@ -94,6 +102,12 @@ final class SocketIoConnection implements DeltaConnection {
             finish(Failure.permanent(413, "a batch of " + batch.size() + " messages takes " + Utf8.length(frame)
                     + " bytes, the limit of the service is " + limit));
             return;
+        }
+        DocumentMessage last = batch.get(batch.size() - 1);
+        // Other messages may get no answer.
+        if (last.type() == MessageType.OP) {
+            awaited = last.clientSequenceNumber();
+            unanswered.sent(frame.length());
         }
         send(frame);
     }
@@ -151,12 +165,14 @@ final class SocketIoConnection implements DeltaConnection {
             public void received(String text) {
                 if (!over) {
                     perform(session.received(text, platform.timers().now()), token);
+                    unanswered.received(0);
                     watch();
                 }
             }
 
             @Override
             public void progressed() {
+                unanswered.received(0);
                 session.progressed(platform.timers().now());
             }
 
@@ -201,15 +217,27 @@ final class SocketIoConnection implements DeltaConnection {
             case ServerEvent.Ready ready -> enter(token);
             case ServerEvent.Success success -> joined(success.connected());
             case ServerEvent.Refused refused -> finish(failure(refused.error(), token));
-            case ServerEvent.Operations operations ->
-                    afterJoining(() -> listener.operations(operations.messages()));
-            case ServerEvent.Nacks nacks -> afterJoining(() -> listener.nacked(nacks.nacks()));
+            case ServerEvent.Operations operations -> {
+                operations.messages().forEach(this::sequenced);
+                afterJoining(() -> listener.operations(operations.messages()));
+            }
+            case ServerEvent.Nacks nacks -> {
+                awaited = 0;
+                afterJoining(() -> listener.nacked(nacks.nacks()));
+            }
             case ServerEvent.Signalled signalled -> afterJoining(() -> listener.signalled(signalled.signal()));
             case ServerEvent.Acknowledged acknowledged -> {
             }
             case ServerEvent.Unknown unknown when unknown.name().equals(ServerFrames.TOKEN_EXPIRING) -> renew();
             case ServerEvent.Unknown unknown -> {
             }
+        }
+    }
+
+    private void sequenced(SequencedMessage message) {
+        if (message.clientSequenceNumber() == awaited && connected != null
+                && connected.clientId().equals(message.clientId())) {
+            awaited = 0;
         }
     }
 
@@ -316,6 +344,7 @@ final class SocketIoConnection implements DeltaConnection {
         }
         over = true;
         connectTimeout.cancel();
+        unanswered.cancel();
         if (pingTimeout != null) {
             pingTimeout.cancel();
         }

@@ -3,7 +3,9 @@ package dev.thalweg.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.driver.ManualMachine.Line;
+import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
@@ -65,6 +67,45 @@ class SocketIoConnectionTest {
                         + "\"clientSequenceNumber\":1},{\"contents\":\"x\",\"referenceSequenceNumber\":0,\"type\":\"op\","
                         + "\"clientSequenceNumber\":2}]]]",
                 "42[\"submitSignal\",\"c1\",[{\"content\":\"{}\",\"targetClientId\":\"y\"}]]");
+    }
+
+    @Test
+    void leavesAServiceThatAnswersNeitherAnEditNorAPing() throws ProtocolException {
+        DeltaConnection connection = connect(ConnectionMode.WRITE, false);
+        Line line = handshake();
+        line.listener.received(ServerFrames.connectSuccess(connected(ConnectionMode.WRITE)));
+        machine.pass(20_000);
+        assertThat(line.sent).as("an idle client").hasSize(2);
+
+        connection.submit(List.of(op(1)));
+        // The service waits for its database.
+        for (int i = 0; i < 3; i++) {
+            line.sent.clear();
+            machine.pass(i == 0 ? 4000 : 6100);
+            assertThat(line.sent).containsExactly("420[\"ping\"]");
+            line.listener.received("430[]");
+        }
+        assertThat(ends).isEmpty();
+
+        machine.pass(15_000);
+        assertThat(only().message()).endsWith("has answered neither an edit nor a ping");
+        assertThat(only().retryable()).isTrue();
+    }
+
+    @Test
+    void sendsNoPingAfterTheEditWasAnswered() throws ProtocolException {
+        DeltaConnection connection = connect(ConnectionMode.WRITE, false);
+        Line line = handshake();
+        line.listener.received(ServerFrames.connectSuccess(connected(ConnectionMode.WRITE)));
+        connection.submit(List.of(op(1)));
+        line.sent.clear();
+        line.listener.received(ServerFrames.operations("a doc", List.of(SequencedMessage.read(new JsonReader(
+                "{\"clientId\":\"c1\",\"clientSequenceNumber\":1,\"sequenceNumber\":2,\"minimumSequenceNumber\":0,"
+                        + "\"referenceSequenceNumber\":0,\"type\":\"op\",\"timestamp\":1}",
+                JsonLimits.DEFAULT)))));
+        machine.pass(40_000);
+        assertThat(line.sent).isEmpty();
+        assertThat(ends).isEmpty();
     }
 
     @Test
