@@ -37,6 +37,7 @@ public final class Projection<T> {
     private final Predicate<String> documents;
     private final Handler<T> handler;
     private final Duration pause;
+    private final Duration timeLimit;
 
     /**
      * Writes the state of a document to its destination.
@@ -47,7 +48,8 @@ public final class Projection<T> {
     public interface Handler<T> {
         /**
          * Handles a state, and may block. It can get the same state again. Up to four documents are handled at the same
-         * time, on different threads, but calls for one document follow each other.
+         * time, on different threads, but calls for one document follow each other. A call that has taken ten seconds
+         * no longer counts among the four; see also {@link Projection#withTimeLimit}.
          *
          * @throws Exception to be called again for this document, after a delay that grows up to five minutes
          */
@@ -93,12 +95,13 @@ public final class Projection<T> {
     }
 
     private Projection(String name, DocumentType<T> type, Predicate<String> documents, Handler<T> handler,
-            Duration pause) {
+            Duration pause, Duration timeLimit) {
         this.name = name;
         this.type = Objects.requireNonNull(type, "type");
         this.documents = Objects.requireNonNull(documents, "documents");
         this.handler = Objects.requireNonNull(handler, "handler");
         this.pause = pause;
+        this.timeLimit = timeLimit;
     }
 
     /**
@@ -111,7 +114,8 @@ public final class Projection<T> {
      */
     public static <T> Projection<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             Handler<T> handler) {
-        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, Duration.ofSeconds(1));
+        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, Duration.ofSeconds(1),
+                Duration.ofMinutes(10));
     }
 
     /**
@@ -124,7 +128,20 @@ public final class Projection<T> {
         if (other.isNegative() || other.compareTo(MAX_PAUSE) > 0) {
             throw new IllegalArgumentException("the pause must be from 0 to 10 seconds, was " + other);
         }
-        return new Projection<>(name, type, documents, handler, other);
+        return new Projection<>(name, type, documents, handler, other, timeLimit);
+    }
+
+    /**
+     * Returns a projection whose calls are interrupted after another time than ten minutes. A call that then throws is
+     * repeated like any that has failed.
+     *
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Projection<T> withTimeLimit(Duration other) {
+        if (!other.isPositive()) {
+            throw new IllegalArgumentException("the time limit must be positive, was " + other);
+        }
+        return new Projection<>(name, type, documents, handler, pause, other);
     }
 
     /** Returns the name under which the progress is stored. */
@@ -142,6 +159,10 @@ public final class Projection<T> {
 
     Handler<T> handler() {
         return handler;
+    }
+
+    Duration timeLimit() {
+        return timeLimit;
     }
 
     Duration pause() {

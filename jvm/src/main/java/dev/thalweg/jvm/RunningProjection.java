@@ -15,12 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link Projection} that has been started. It has threads of its own, until it or its client is closed. Thread-safe. */
 /*
@@ -29,7 +28,6 @@ import java.util.function.Consumer;
  */
 public final class RunningProjection implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Projection.class.getName());
-    private static final int THREADS = 4;
     /* No further page is started while so many documents wait for a worker. */
     private static final int MAX_BUSY = 500;
     private static final long MIN_POLL_MILLIS = 25;
@@ -41,6 +39,9 @@ public final class RunningProjection implements AutoCloseable {
     private static final long FIRST_RETRY_MILLIS = 500;
     private static final long LAST_RETRY_MILLIS = 300_000;
     private static final long CLOSE_SECONDS = 10;
+    /* A failure is a problem once its repetitions have failed, too. */
+    private static final int FAILED_POLLS = 3;
+    private static final long FAILING_DELAY_MILLIS = 4 * FIRST_RETRY_MILLIS;
 
     /** @param due a value of {@link System#nanoTime} */
     private record Retry(double mark, long delayMillis, long due) {}
@@ -50,7 +51,7 @@ public final class RunningProjection implements AutoCloseable {
     private final DocumentOpener documents;
     private final Feed feed;
     private final Thread poller;
-    private final ExecutorService workers;
+    private final ProjectionCalls workers;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
     /* From when a document is given to the workers until the service knows the result. */
@@ -60,6 +61,7 @@ public final class RunningProjection implements AutoCloseable {
     private final LongAdder failures = new LongAdder();
     private volatile long activeUntil = System.nanoTime();
     private volatile long backlog = -1;
+    private volatile @Nullable String unreadable;
 
     /** @param onEnd is called when it has stopped */
     RunningProjection(Projection<?> projection, DocumentManager manager, DocumentOpener documents,
@@ -69,7 +71,7 @@ public final class RunningProjection implements AutoCloseable {
         this.documents = documents;
         feed = new Feed(manager, projection.name(), projection.pause().toMillis());
         String name = "thalweg-projection-" + projection.name();
-        workers = Executors.newFixedThreadPool(THREADS, task -> thread(name, task));
+        workers = new ProjectionCalls(projection.name(), projection.timeLimit(), task -> thread(name, task));
         poller = thread(name + "-feed", () -> {
             try {
                 follow();
@@ -77,7 +79,7 @@ public final class RunningProjection implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
-                workers.shutdownNow();
+                workers.abort();
                 onEnd.accept(this);
             }
         });
@@ -85,6 +87,7 @@ public final class RunningProjection implements AutoCloseable {
 
     private Thread thread(String name, Runnable task) {
         Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(task);
+        threads.removeIf(earlier -> earlier.getState() == Thread.State.TERMINATED);
         threads.add(thread);
         return thread;
     }
@@ -111,17 +114,39 @@ public final class RunningProjection implements AutoCloseable {
         return failures.sum();
     }
 
+    /**
+     * Returns why the projection is falling behind in this process, for operators, or null if nothing is wrong: its feed
+     * cannot be read, a call has been running for ten seconds, or the calls for a document have failed three times in a row.
+     */
+    public @Nullable String problem() {
+        String feedError = unreadable;
+        List<String> slow = workers.slow();
+        List<String> failing = retries.entrySet().stream()
+                .filter(retry -> retry.getValue().delayMillis() >= FAILING_DELAY_MILLIS).map(Map.Entry::getKey).sorted()
+                .toList();
+        String problem = feedError != null ? "cannot read its feed: " + feedError
+                : !slow.isEmpty() ? "makes no progress with " + some(slow)
+                        : !failing.isEmpty() ? "keeps failing for " + some(failing) : null;
+        return problem == null ? null : "The projection " + name() + " " + problem;
+    }
+
+    private static String some(List<String> ids) {
+        return "the document " + ids.getFirst() + (ids.size() == 1 ? "" : " and " + (ids.size() - 1) + " more");
+    }
+
     private void follow() throws InterruptedException {
         long interval = Math.clamp(projection.pause().toMillis() / 4, MIN_POLL_MILLIS, MAX_POLL_MILLIS);
         String after = "";
-        boolean failing = false;
+        int failed = 0;
         long delay = 0;
         while (!closed.await(delay, TimeUnit.MILLISECONDS)) {
             delay = STANDBY_MILLIS;
+            workers.check();
             try {
                 long started = System.nanoTime();
                 Page page = await(poll(after, false), true);
-                failing = false;
+                failed = 0;
+                unreadable = null;
                 activeUntil = page.active() ? started + ACTIVE_NANOS : started;
                 if (!page.active()) {
                     retries.clear();
@@ -136,10 +161,11 @@ public final class RunningProjection implements AutoCloseable {
             } catch (ExecutionException | TimeoutException | IllegalStateException e) {
                 if (!isClosed()) {
                     failures.increment();
-                    LOG.log(failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                    LOG.log(failed > 0 ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                             "The projection {0} cannot read its feed, and keeps trying: {1}", name(), e.getMessage());
                 }
-                failing = true;
+                failed = Math.min(FAILED_POLLS, failed + 1);
+                unreadable = failed == FAILED_POLLS ? String.valueOf(e.getMessage()) : null;
             }
         }
     }
@@ -180,7 +206,7 @@ public final class RunningProjection implements AutoCloseable {
         // A new edit may have corrected what the handler could not read.
         boolean waits = retry != null && retry.mark() == entry.mark() && System.nanoTime() - retry.due() < 0;
         if (!waits && busy.add(entry.id())) {
-            workers.execute(() -> attempt(entry));
+            workers.execute(entry.id(), () -> attempt(entry));
         }
     }
 
@@ -226,9 +252,8 @@ public final class RunningProjection implements AutoCloseable {
     }
 
     private void finish() throws InterruptedException {
-        workers.shutdown();
         // While a call is still running, another process must wait for the lease to end.
-        boolean idle = workers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        boolean idle = workers.finish(CLOSE_SECONDS);
         try {
             var unused = await(poll("", idle), false);
         } catch (ExecutionException | TimeoutException | IllegalStateException e) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,52 @@ class ProjectionTest {
             assertThat(get(backend.deleteProjection("sizes"))).isFalse();
             var unused = backend.project(sizes("sizes"));
             until(() -> table.equals(Map.of("plan-1", 3, "plan-3", 0)));
+        }
+    }
+
+    @Test
+    void callsThatHangHoldBackNoOtherDocumentAndAreReported() throws Exception {
+        Semaphore destination = new Semaphore(0);
+        Projection<SharedMap> projection = Projection.of("sizes", Setting.MAP, id -> true, state -> {
+            calls.add(state.documentId());
+            if (state.documentId().startsWith("stuck-") && !table.containsKey(state.documentId())) {
+                // Like a read from a socket, this ignores interrupts.
+                destination.acquireUninterruptibly();
+            }
+            table.put(state.documentId(), 0);
+        }).withPause(Duration.ZERO).withTimeLimit(Duration.ofSeconds(1));
+        try (EmbeddedService service = Setting.SQLITE_REMOTE.builders(folder).get().projection(projection).start()) {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            new EmbeddedMetrics(service).bindTo(meters);
+            ThalwegClient backend = service.client("backend");
+            for (int i = 1; i <= 4; i++) {
+                get(backend.open("stuck-" + i)).close();
+            }
+            until(() -> Set.copyOf(calls).size() == 4);
+            get(backend.open("plan")).close();
+            until(() -> table.containsKey("plan") && service.warnings()
+                    .equals(List.of("The projection sizes makes no progress with the document stuck-1 and 3 more")));
+            assertThat(meters.get("thalweg.projection.stalled").gauge().value()).isEqualTo(1);
+            assertThat(service.health().up()).isTrue();
+
+            destination.release(4);
+            until(() -> table.size() == 5 && service.warnings().isEmpty());
+        }
+    }
+
+    @Test
+    void aCallIsInterruptedAtItsTimeLimitAndRepeated() throws Exception {
+        Projection<SharedMap> projection = Projection.of("sizes", Setting.MAP, id -> true, state -> {
+            calls.add(state.documentId());
+            if (calls.size() == 1) {
+                new Semaphore(0).acquire();
+            }
+            table.put(state.documentId(), 0);
+        }).withPause(Duration.ZERO).withTimeLimit(Duration.ofSeconds(1));
+        try (EmbeddedService service = Setting.SQLITE_REMOTE.builders(folder).get().projection(projection).start()) {
+            get(service.client("backend").open("plan")).close();
+            until(() -> table.containsKey("plan"));
+            assertThat(calls).hasSizeGreaterThan(1);
         }
     }
 

@@ -18,6 +18,9 @@ public final class ProjectionMeters {
                 running -> running.backlog() < 0 ? Double.NaN : (double) running.backlog())
                 .description("Documents whose last change has not been projected")
                 .tag("projection", projection.name()).register(registry);
+        Gauge.builder("thalweg.projection.stalled", projection, running -> running.problem() == null ? 0 : 1)
+                .description("1 while the feed cannot be read, or calls hang or keep failing")
+                .tag("projection", projection.name()).register(registry);
         FunctionCounter.builder("thalweg.projection.failures", projection, running -> (double) running.failures())
                 .description("Failed calls of a projection, and failed requests for its feed")
                 .tag("projection", projection.name()).register(registry);
