@@ -29,6 +29,30 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "1 % of the edits on {{ $labels.instance }} take more than 0.5 s to reach other clients"
+      - alert: ThalwegDefersEdits
+        expr: rate(thalweg_edits_deferred_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps deferring edits; does a rule throw or take too long?"
+      - alert: ThalwegReloadsReplicas
+        expr: rate(thalweg_replica_load_seconds_sum[5m]) > 0.5
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} spends half its time loading replicas; raise replica-memory"
+      - alert: ThalwegProjectionStalled
+        expr: thalweg_projection_stalled == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The projection {{ $labels.projection }} on {{ $labels.instance }} hangs, keeps failing or cannot read its feed"
+      - alert: ThalwegClusterDisagrees
+        expr: thalweg_cluster_disagreements > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster of {{ $labels.instance }} has other nodes than its database; see its log"
       - alert: ThalwegRefusesTokens
         expr: sum by (instance) (rate(thalweg_tokens_refused_total{reason!="expired"}[5m])) > 1
         for: 10m

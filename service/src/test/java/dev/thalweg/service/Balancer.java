@@ -47,6 +47,11 @@ final class Balancer implements AutoCloseable {
         });
     }
 
+    /** Opens no new connections to a port, as after a failed health check. */
+    void avoid(int port) {
+        excluded.add(port);
+    }
+
     void include(int port) {
         excluded.remove(port);
     }

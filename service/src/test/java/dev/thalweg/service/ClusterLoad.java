@@ -34,15 +34,12 @@ import java.util.regex.Pattern;
 final class ClusterLoad implements AutoCloseable {
     private static final Pattern NUMBER = Pattern.compile("(w\\d+):(\\d+);");
     private static final int PER_TURN = 10;
-    /* New processes need a part of the processors' time. */
-    private static final Executor PAUSE = CompletableFuture
-            .delayedExecutor(Long.getLong("thalweg.cluster.pause", 50), TimeUnit.MILLISECONDS);
-
     private final List<ThalwegClient> clients = new ArrayList<>();
     private final List<Copy> copies = new ArrayList<>();
     private final List<String> documents = new ArrayList<>();
     private final Queue<String> faults = new ConcurrentLinkedQueue<>();
     private final AtomicLong operations = new AtomicLong();
+    private final Executor pause;
     private volatile boolean ended;
 
     /** One client's copy of a document. */
@@ -91,7 +88,7 @@ final class ClusterLoad implements AutoCloseable {
                 longest = Math.max(longest, System.nanoTime() - start);
                 turns++;
                 if (!ended) {
-                    PAUSE.execute(this::write);
+                    pause.execute(this::write);
                 }
             });
         }
@@ -108,11 +105,18 @@ final class ClusterLoad implements AutoCloseable {
      * @param name prefix of the documents' ids
      */
     ClusterLoad(List<String> addresses, String name, int count) throws Exception {
+        // New processes need a part of the processors' time.
+        this(addresses, name, count, "12345", Long.getLong("thalweg.cluster.pause", 50));
+    }
+
+    /** @param pauseMillis between the turns of a client in a document */
+    ClusterLoad(List<String> addresses, String name, int count, String key, long pauseMillis) throws Exception {
+        pause = CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS);
         for (int i = 0; i < count; i++) {
             documents.add(name + i);
         }
         for (int i = 0; i < addresses.size(); i++) {
-            ThalwegClient client = ThalwegClient.at(addresses.get(i), new InsecureTokenProvider("12345", "Ada"));
+            ThalwegClient client = ThalwegClient.at(addresses.get(i), new InsecureTokenProvider(key, "Ada"));
             clients.add(client);
             for (String id : documents) {
                 copies.add(new Copy(client.open(id).get(60, TimeUnit.SECONDS), "w" + i));

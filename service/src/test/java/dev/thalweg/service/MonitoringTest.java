@@ -75,7 +75,10 @@ class MonitoringTest {
             existing.addAll(Set.of("jvm_gc_pause_seconds", "jvm_gc_pause_seconds_sum"));
             // Exist in a cluster.
             existing.addAll(Set.of("thalweg_cluster_nodes", "thalweg_cluster_documents",
-                    "thalweg_cluster_handovers_total"));
+                    "thalweg_cluster_handovers_total", "thalweg_cluster_disagreements"));
+            // Exist in an application with projections.
+            existing.addAll(Set.of("thalweg_projection_backlog", "thalweg_projection_failures_total",
+                    "thalweg_projection_stalled"));
             String page = Files.readString(Path.of("../docs/monitoring.md"));
             Set<String> described = names(page);
             assertThat(existing).containsAll(described);

@@ -1,5 +1,7 @@
 package dev.thalweg.embedded;
 
+import dev.thalweg.embedded.internal.ClusterMeters;
+import dev.thalweg.embedded.internal.EmbeddedNode;
 import dev.thalweg.embedded.internal.ProjectionMeters;
 import dev.thalweg.embedded.internal.ServiceMeters;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,6 +23,10 @@ public final class EmbeddedMetrics implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         ServiceMeters meters = new ServiceMeters(registry);
         meters.observe(service.server(), service.summaries());
+        EmbeddedNode node = service.node();
+        if (node != null) {
+            ClusterMeters.bind(node, registry);
+        }
         service.projections().forEach(projection -> ProjectionMeters.bind(projection, registry));
         service.observers().add(meters, meters::deleted);
     }

@@ -3,6 +3,7 @@ package dev.thalweg.embedded;
 import static dev.thalweg.embedded.Libraries.require;
 
 import dev.thalweg.embedded.internal.ClusterAddress;
+import dev.thalweg.embedded.internal.ClusterTimes;
 import dev.thalweg.embedded.internal.EmbeddedNode;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Registered;
@@ -46,6 +47,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -171,11 +173,25 @@ public final class EmbeddedService implements AutoCloseable {
     /** Returns its state without blocking. A full disk or a lost database is noticed when it is next used. */
     public Health health() {
         Throwable fatal = observers.fatal();
+        String ofNode = node == null ? null : node.problem();
         String problem = closer.get() != null ? "The service is stopping or has stopped"
                 : fatal != null ? "The service must be restarted after " + fatal
-                        : node != null && node.nodes() == 0 ? "The service is joining its cluster again"
-                                : server.full();
+                        : ofNode != null ? ofNode : server.full();
         return new Health(problem == null, problem == null ? "ok" : problem);
+    }
+
+    /**
+     * Returns what an operator should look at although the service accepts edits: projections of the builder that have a
+     * {@linkplain RunningProjection#problem problem}, and a cluster that disagrees with the database. Does not block.
+     */
+    public List<String> warnings() {
+        return Stream.concat(projections.stream().map(RunningProjection::problem),
+                Stream.ofNullable(node).map(EmbeddedNode::warning)).filter(Objects::nonNull).toList();
+    }
+
+    @Nullable
+    EmbeddedNode node() {
+        return node;
     }
 
     /** Returns the server, which counts clients and documents, and deletes local-first documents. Do not close it. */
@@ -290,6 +306,7 @@ public final class EmbeddedService implements AutoCloseable {
         private Function<ServerSettings, ServerSettings> changes = Function.identity();
         private @Nullable Data data;
         private @Nullable ClusterAddress cluster;
+        private ClusterTimes clusterTimes = new ClusterTimes(null, null);
         private boolean postgres;
         private @Nullable String tenant;
         private String key = "";
@@ -381,6 +398,28 @@ public final class EmbeddedService implements AutoCloseable {
          */
         public Builder cluster(@Nullable String host, int port) {
             cluster = new ClusterAddress(host, port);
+            return this;
+        }
+
+        /**
+         * Sets how long another instance of the {@linkplain #cluster() cluster} can be silent before it counts as
+         * unreachable. The default is 1.5 seconds.
+         *
+         * @param time from a second to ten minutes
+         */
+        public Builder clusterHeartbeatPause(Duration time) {
+            clusterTimes = new ClusterTimes(ClusterTimes.checked("the heartbeat pause", time), clusterTimes.stableTime());
+            return this;
+        }
+
+        /**
+         * Sets how long an instance must stay unreachable before the others take its documents over. The default is two
+         * seconds.
+         *
+         * @param time from a second to ten minutes
+         */
+        public Builder clusterStableTime(Duration time) {
+            clusterTimes = new ClusterTimes(clusterTimes.heartbeatPause(), ClusterTimes.checked("the stable time", time));
             return this;
         }
 
@@ -574,7 +613,7 @@ public final class EmbeddedService implements AutoCloseable {
                 parts.collectAfter(collectAfter);
                 DataSource tables = parts.tables();
                 EmbeddedNode node = cluster == null || tables == null ? null
-                        : new EmbeddedNode(cluster, tables, settings, shutdown);
+                        : new EmbeddedNode(cluster, clusterTimes, tables, settings, shutdown);
                 ThalwegServer server = parts.start(node == null ? settings : node.addTo(settings), retention,
                         observers::deleted);
                 if (node != null) {

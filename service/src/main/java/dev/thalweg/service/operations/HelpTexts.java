@@ -29,6 +29,7 @@ final class HelpTexts implements MeterFilter {
             entry("thalweg.cluster.nodes", "Nodes that this one knows"),
             entry("thalweg.cluster.documents", "Documents that this node owns"),
             entry("thalweg.cluster.handovers", "Documents that this node has handed over to others"),
+            entry("thalweg.cluster.disagreements", "Nodes that are only in the cluster or only in the database"),
             entry("thalweg.certificate.expires", "Expiry of the certificate in seconds since 1970"),
             entry("thalweg.tokens.refused", "Rejected tokens"),
             entry("thalweg.webhook.deliveries", "Events that webhooks have accepted"),

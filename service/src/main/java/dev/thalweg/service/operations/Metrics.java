@@ -1,5 +1,6 @@
 package dev.thalweg.service.operations;
 
+import dev.thalweg.embedded.internal.ClusterMeters;
 import dev.thalweg.embedded.internal.ServiceMeters;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
@@ -66,9 +67,7 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
 
     /** Adds the metrics of a cluster. */
     public void observe(ServiceCluster cluster) {
-        Gauge.builder("thalweg.cluster.nodes", cluster, ServiceCluster::nodes).register(registry);
-        Gauge.builder("thalweg.cluster.documents", cluster, ServiceCluster::owned).register(registry);
-        FunctionCounter.builder("thalweg.cluster.handovers", cluster, ServiceCluster::handovers).register(registry);
+        ClusterMeters.bind(cluster, registry);
     }
 
     @Override

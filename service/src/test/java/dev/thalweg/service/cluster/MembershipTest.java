@@ -3,11 +3,13 @@ package dev.thalweg.service.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.cluster.Cluster;
@@ -23,6 +25,7 @@ class MembershipTest implements Membership.Node {
 
     private final CompletableFuture<Optional<Encryption>> started = new CompletableFuture<>();
     private final CompletableFuture<String> restarted = new CompletableFuture<>();
+    private final CompletableFuture<String> refused = new CompletableFuture<>();
     private PostgresDatabase database;
     private NodeTable other;
     private Membership membership;
@@ -31,7 +34,8 @@ class MembershipTest implements Membership.Node {
     void open() throws Exception {
         database = PostgresDatabase.open(TestDatabase.create());
         other = new NodeTable(database.pool(), "10.0.0.1:7072");
-        membership = new Membership(this, "10.0.0.2:7072", database.pool(), new ListedNodes(List.of()));
+        membership = new Membership(this, "10.0.0.2:7072", database.pool(), new ListedNodes(List.of()),
+                ClusterOptions.DEFAULT);
     }
 
     @AfterEach
@@ -49,6 +53,34 @@ class MembershipTest implements Membership.Node {
     @Override
     public void restart(String reason) {
         restarted.complete(reason);
+    }
+
+    @Override
+    public void addressTaken(String reason) {
+        refused.complete(reason);
+    }
+
+    @Override
+    public Set<String> members() {
+        return Set.of();
+    }
+
+    @Test
+    void aNodeDoesNotShareTheRowOfALoopbackAddressWithOneOnAnotherMachine() throws Exception {
+        NodeTable elsewhere = new NodeTable(database.pool(), "127.0.0.1:7072");
+        Credentials credentials = Credentials.generate();
+        elsewhere.renew(credentials);
+        try (Membership second = new Membership(this, "127.0.0.1:7072", database.pool(), new ListedNodes(List.of()),
+                ClusterOptions.DEFAULT)) {
+            second.start();
+            await().atMost(LIMIT).until(() -> {
+                elsewhere.renew(credentials);
+                return refused.isDone();
+            });
+        }
+        assertThat(refused.get()).startsWith("A node on another machine also has the address 127.0.0.1:7072");
+        assertThat(started).isNotDone();
+        assertThat(elsewhere.all()).extracting(NodeTable.Row::credentials).containsExactly(credentials);
     }
 
     @Test

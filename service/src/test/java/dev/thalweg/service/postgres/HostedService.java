@@ -1,6 +1,7 @@
 package dev.thalweg.service.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.counter.SharedCounter;
@@ -15,6 +16,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.service.accounts.Database;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
@@ -54,6 +56,17 @@ final class HostedService implements AutoCloseable {
     void synced() throws Exception {
         counter.synced().get(SECONDS, TimeUnit.SECONDS);
         text.synced().get(SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Locks the rows of all documents in a transaction that never continues, and checks that edits are still stored. */
+    void assertOutlastsTransactionOf(PostgresDatabase failed) throws Exception {
+        Connection silent = failed.connect();
+        silent.setAutoCommit(false);
+        assertThat(TestDatabase.query(silent, "SHOW lock_timeout")).isEqualTo("20s");
+        assertThat(TestDatabase.query(silent, "SELECT id FROM document FOR UPDATE")).isNotNull();
+        edit();
+        synced();
+        assertThatThrownBy(silent::commit).isInstanceOf(SQLException.class);
     }
 
     /** Adds a user, without a second attempt. */

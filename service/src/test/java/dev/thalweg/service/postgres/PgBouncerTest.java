@@ -78,9 +78,10 @@ class PgBouncerTest {
                     }
                 }
                 service.database.probe();
+                service.assertOutlastsTransactionOf(service.database);
             }
             assertSessionsAreUnchanged(pooled);
-            HostedService.assertStored(direct, 12);
+            HostedService.assertStored(direct, 13);
         }
     }
 
@@ -113,6 +114,7 @@ class PgBouncerTest {
             connection.setAutoCommit(false);
             assertThat(query(connection, "SHOW search_path")).isEqualTo("\"$user\", public");
             assertThat(query(connection, "SHOW synchronous_commit")).isEqualTo("off");
+            assertThat(query(connection, "SHOW lock_timeout")).isEqualTo("0");
             assertThat(query(connection, "SELECT name FROM pg_prepared_statements")).isNull();
         }
         for (Connection connection : all) {

@@ -4,6 +4,7 @@ import static dev.thalweg.service.postgres.TestDatabase.plain;
 import static dev.thalweg.service.postgres.TestDatabase.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -13,10 +14,12 @@ import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.service.postgres.internal.SharedTransaction;
 import dev.thalweg.storage.GitBlob;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PostgresDatabaseTest {
@@ -34,10 +37,46 @@ class PostgresDatabaseTest {
 
     /* A backup leaves its transaction idle while it writes its files and computes their checksums. */
     @Test
+    @Tag("slow")
     void theTransactionOfABackupCanBeIdle() throws Exception {
-        DataSource impatient = plain(with(TestDatabase.create(), "options=-cidle_in_transaction_session_timeout%3D1h"));
+        DataSource impatient = plain(with(TestDatabase.create(), "options=-cidle_in_transaction_session_timeout%3D5s"));
         try (SharedTransaction backup = SharedTransaction.snapshot(impatient)) {
-            assertThat(query(backup.connection(), "SHOW idle_in_transaction_session_timeout")).isEqualTo("0");
+            assertThat(query(backup.connection(), "SHOW idle_in_transaction_session_timeout")).isEqualTo("1min");
+            // The server sees new activity although the backup sends no statement.
+            String activity = "SELECT state_change FROM pg_stat_activity WHERE state = 'idle in transaction' AND pid = "
+                    + query(backup.connection(), "SELECT pg_backend_pid()");
+            String before = query(impatient, activity);
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                String now = query(impatient, activity);
+                return now != null && !now.equals(before);
+            });
+            assertThat(query(backup.connection(), "SHOW transaction_isolation")).isEqualTo("repeatable read");
+        }
+    }
+
+    /* Otherwise PostgreSQL refuses to delete their rows once a publication includes them. */
+    @Test
+    void allTablesHaveAPrimaryKey() throws Exception {
+        try (HostedService service = new HostedService(TestDatabase.create())) {
+            service.edit();
+            service.synced();
+            String tables = "SELECT string_agg(relname, ' ') FROM pg_class WHERE relkind = 'r'"
+                    + " AND relnamespace = 'thalweg'::regnamespace AND ";
+            String keyed = "EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)";
+            assertThat(query(service.database.pool(), tables + keyed)).contains("changed_document", "thalweg_record",
+                    "account_user");
+            assertThat(query(service.database.pool(), tables + "NOT " + keyed)).isNull();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theTransactionOfASilentMachineEndsAndItsDocumentContinues() throws Exception {
+        PostgresSettings settings = TestDatabase.create();
+        try (HostedService service = new HostedService(settings);
+                PostgresDatabase ofApplication = PostgresDatabase.open(plain(settings))) {
+            service.assertOutlastsTransactionOf(ofApplication);
+            service.assertOutlastsTransactionOf(service.database);
         }
     }
 

@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server of its own, which can be stopped, killed and started again with the same data. */
-final class RestartableServer implements AutoCloseable {
+public final class RestartableServer implements AutoCloseable {
     private final Path folder;
     private final int port;
     private EmbeddedPostgres running;
 
-    RestartableServer(Path folder) throws IOException {
+    public RestartableServer(Path folder) throws IOException {
         this.folder = folder;
         port = ChildProcess.freePort();
         start();
     }
 
-    PostgresSettings settings() {
+    public PostgresSettings settings() {
         return TestDatabase.settings(port, "postgres");
     }
 
@@ -35,18 +35,23 @@ final class RestartableServer implements AutoCloseable {
                 .setPGStartupWait(TestDatabase.START).start();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
-    /** Starts a standby server, which replicates this one from now on. */
-    RestartableServer standby(Path copy) throws IOException {
+    /** Stops the server, and copies its files. */
+    void stopAndCopy(Path copy) throws IOException {
         stop();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(folder.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
+    }
+
+    /** Starts a standby server, which replicates this one from now on. */
+    public RestartableServer standby(Path copy) throws IOException {
+        stopAndCopy(copy);
         Files.writeString(copy.resolve("standby.signal"), "");
         Files.writeString(copy.resolve("postgresql.auto.conf"),
                 "primary_conninfo = 'host=127.0.0.1 port=" + port + " user=postgres application_name=standby'\n");
@@ -55,7 +60,7 @@ final class RestartableServer implements AutoCloseable {
     }
 
     /** Sends a signal such as STOP or CONT to all its processes. */
-    void signal(String name) throws IOException, InterruptedException {
+    public void signal(String name) throws IOException, InterruptedException {
         String first = Files.readAllLines(folder.resolve("postmaster.pid")).getFirst();
         new ProcessBuilder("kill", "-" + name, first).start().waitFor();
         List<String> command = new ArrayList<>(List.of("kill", "-" + name));
@@ -64,12 +69,12 @@ final class RestartableServer implements AutoCloseable {
         new ProcessBuilder(command).start().waitFor();
     }
 
-    void stop() throws IOException {
+    public void stop() throws IOException {
         running.close();
     }
 
     /** Kills one of its processes, after which it ends all others and recovers from its log. */
-    void crash() throws SQLException {
+    public void crash() throws SQLException {
         try (Connection connection = running.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet pid = statement.executeQuery("SELECT pg_backend_pid()")) {
@@ -78,7 +83,7 @@ final class RestartableServer implements AutoCloseable {
         }
     }
 
-    void execute(String... statements) throws SQLException {
+    public void execute(String... statements) throws SQLException {
         try (Connection connection = running.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {

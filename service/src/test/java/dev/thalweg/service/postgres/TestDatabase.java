@@ -37,7 +37,7 @@ public final class TestDatabase {
     }
 
     /** Returns connections without the settings of the service. */
-    static DataSource plain(PostgresSettings settings) {
+    public static DataSource plain(PostgresSettings settings) {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setURL(settings.url());
         source.setUser(settings.user());

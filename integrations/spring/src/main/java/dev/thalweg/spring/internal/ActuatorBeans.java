@@ -45,10 +45,11 @@ public final class ActuatorBeans {
     static final class HealthOfBoot4 {
         @Bean
         @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
-        HealthIndicator thalwegHealthIndicator(Service service) {
+        HealthIndicator thalwegHealthIndicator(Service service,
+                Projections projections) {
             return () -> {
-                Service.Status status = service.status();
-                return (status.up() ? Health.up() : Health.down()).withDetails(status.details()).build();
+                Service.Status status = service.status().with(projections.problems());
+                return Health.status(status.code()).withDetails(status.details()).build();
             };
         }
     }
@@ -59,10 +60,11 @@ public final class ActuatorBeans {
     static final class HealthOfBoot3 {
         @Bean
         @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service) {
+        org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service,
+                Projections projections) {
             return () -> {
-                Service.Status status = service.status();
-                return org.springframework.boot.actuate.health.Health.status(status.up() ? "UP" : "DOWN")
+                Service.Status status = service.status().with(projections.problems());
+                return org.springframework.boot.actuate.health.Health.status(status.code())
                         .withDetails(status.details()).build();
             };
         }

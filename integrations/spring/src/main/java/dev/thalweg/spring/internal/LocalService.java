@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.embedded.internal.ClusterAddress;
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
@@ -16,6 +17,8 @@ import java.util.Map;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** The service in the process of the application. */
@@ -30,12 +33,11 @@ final class LocalService implements Service {
     private final boolean hasRules;
     private final EditEvents events;
 
-    /** @param dataSource the URL of the application's own database, or an empty text */
-    LocalService(ThalwegProperties properties, String dataSource, TenantKey key, EditEvents events,
+    LocalService(ThalwegProperties properties, Environment environment, TenantKey key, EditEvents events,
             List<EmbeddedServiceCustomizer> customizers) {
         requireNetty(LocalService.class.getClassLoader());
         this.events = events;
-        EmbeddedService.Builder builder = builder(properties, dataSource, key.value).onEdit(events::publishWhenStarted);
+        EmbeddedService.Builder builder = builder(properties, environment, key.value).onEdit(events::publishWhenStarted);
         customizers.forEach(customizer -> customizer.customize(builder));
         hasRules = builder.registered().rules() > 0;
         if (properties.sharesPort()) {
@@ -88,7 +90,8 @@ final class LocalService implements Service {
         return present;
     }
 
-    private static EmbeddedService.Builder builder(ThalwegProperties properties, String dataSource, String key) {
+    private static EmbeddedService.Builder builder(ThalwegProperties properties, Environment environment, String key) {
+        String dataSource = environment.resolvePlaceholders("${spring.datasource.url:}");
         ThalwegProperties.Embedded embedded = properties.embedded();
         ThalwegProperties.Database database = embedded.database();
         EmbeddedService.Builder builder = EmbeddedService.builder();
@@ -96,11 +99,11 @@ final class LocalService implements Service {
         set("embedded.host", () -> builder.host(embedded.host()).port(embedded.ownPort()));
         set("embedded.origins", () -> builder.origins(embedded.origins()));
         Duration retention = embedded.retention();
-        if (retention != null) {
+        if (retention != null && !isAmbiguous(environment, "thalweg.embedded.retention")) {
             set("embedded.retention", () -> builder.retention(retention));
         }
         Duration collectAfter = embedded.collectAfter();
-        if (collectAfter != null) {
+        if (collectAfter != null && !isAmbiguous(environment, "thalweg.embedded.collect-after")) {
             set("embedded.collect-after", () -> builder.collectAfter(collectAfter));
         }
         if (embedded.inMemory()) {
@@ -113,9 +116,21 @@ final class LocalService implements Service {
             ThalwegProperties.Cluster cluster = embedded.cluster();
             if (isClustered(cluster, LocalService.class.getClassLoader())) {
                 set("embedded.cluster", () -> builder.cluster(orNull(cluster.host()), cluster.port()));
+                Duration pause = cluster.heartbeatPause();
+                if (pause != null) {
+                    set("embedded.cluster.heartbeat-pause", () -> builder.clusterHeartbeatPause(pause));
+                }
+                Duration stable = cluster.stableTime();
+                if (stable != null) {
+                    set("embedded.cluster.stable-time", () -> builder.clusterStableTime(stable));
+                }
             }
         }
         return builder;
+    }
+
+    private static boolean isAmbiguous(Environment environment, String property) {
+        return DoubtfulSettings.isAmbiguous(property, Binder.get(environment).bind(property, String.class).orElse(""));
     }
 
     private static void set(String property, Runnable setter) {
@@ -182,7 +197,8 @@ final class LocalService implements Service {
     @Override
     public Status status() {
         EmbeddedService.Health health = service.health();
-        return new Status(health.up(), Map.of("service", "embedded", "url", address(), "message", health.message()));
+        return new Status(health.up(), Map.of("service", "embedded", "url", address(), "message", health.message()),
+                service.warnings());
     }
 
     @Override

@@ -3,10 +3,11 @@ package dev.thalweg.spring.internal;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
 import dev.thalweg.jvm.ThalwegClient;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -16,7 +17,7 @@ final class Projections implements SmartLifecycle {
     private final ThalwegClient client;
     /* They are looked up late, because they may depend on the client. */
     private final ObjectProvider<Projection<?>> beans;
-    private final List<RunningProjection> running = new ArrayList<>();
+    private final List<RunningProjection> running = new CopyOnWriteArrayList<>();
     private Consumer<RunningProjection> observer = projection -> {};
     private boolean started;
 
@@ -28,6 +29,11 @@ final class Projections implements SmartLifecycle {
     /** Sets what is called for each projection that starts later. */
     synchronized void observe(Consumer<RunningProjection> listener) {
         observer = listener;
+    }
+
+    /** Describes each projection that is falling behind. */
+    List<String> problems() {
+        return running.stream().map(RunningProjection::problem).filter(Objects::nonNull).toList();
     }
 
     @Override

@@ -85,7 +85,7 @@ final class RemoteService implements Service {
         } catch (ServiceException e) {
             message = e.failure().message();
         }
-        return new Status(up, Map.of("service", "remote", "url", url, "message", message));
+        return new Status(up, Map.of("service", "remote", "url", url, "message", message), List.of());
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {

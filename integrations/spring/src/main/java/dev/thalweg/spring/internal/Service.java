@@ -1,13 +1,37 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.ThalwegClient;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The embedded or the remote service of an application. */
 sealed interface Service extends AutoCloseable permits LocalService, RemoteService {
-    /** Whether the service can store edits, with details for operators. */
-    record Status(boolean up, Map<String, Object> details) {}
+    /**
+     * Whether the service can store edits, with details for operators.
+     *
+     * @param warnings what is wrong although it can
+     */
+    record Status(boolean up, Map<String, Object> facts, List<String> warnings) {
+        Status with(List<String> more) {
+            return new Status(up, facts, Stream.concat(warnings.stream(), more.stream()).toList());
+        }
+
+        /* A warning must not be DOWN: a load balancer would take all instances out because of one document. */
+        String code() {
+            return !up ? "DOWN" : warnings.isEmpty() ? "UP" : "DEGRADED";
+        }
+
+        Map<String, Object> details() {
+            Map<String, Object> details = new TreeMap<>(facts);
+            if (!warnings.isEmpty()) {
+                details.put("warnings", warnings);
+            }
+            return details;
+        }
+    }
 
     /** Returns the URL at which this process reaches the service. */
     String address();

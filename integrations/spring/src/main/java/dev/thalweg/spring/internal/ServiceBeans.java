@@ -64,8 +64,8 @@ public final class ServiceBeans {
     Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events, Environment environment,
             ObjectProvider<EmbeddedServiceCustomizer> customizers) {
         if (properties.url().isEmpty()) {
-            return new LocalService(properties, environment.resolvePlaceholders("${spring.datasource.url:}"), key,
-                    events, customizers.orderedStream().toList());
+            return new LocalService(properties, environment, key, events,
+                    customizers.orderedStream().toList());
         }
         if (customizers.orderedStream().anyMatch(ServiceBeans::addsRule)) {
             throw ignoredRules("from an EmbeddedServiceCustomizer");

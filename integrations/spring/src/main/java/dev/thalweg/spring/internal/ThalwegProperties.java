@@ -42,7 +42,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     }
 
     /** @param enabled null for whether the application has the dependency */
-    record Cluster(@Nullable Boolean enabled, @DefaultValue("") String host, int port) {}
+    record Cluster(@Nullable Boolean enabled, @DefaultValue("") String host, int port,
+            @Nullable Duration heartbeatPause, @Nullable Duration stableTime) {}
 
     record Database(@DefaultValue("") String url, @DefaultValue("") String username,
             @DefaultValue("") String password) {

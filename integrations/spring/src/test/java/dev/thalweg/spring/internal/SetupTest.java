@@ -3,19 +3,28 @@ package dev.thalweg.spring.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.internal.ClusterAddress;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Projection;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -62,6 +71,36 @@ class SetupTest {
     }
 
     @Test
+    void aRetentionThatCouldMeanMonthsIsNotApplied() {
+        // As minutes, this would be refused.
+        runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0",
+                "thalweg.embedded.retention=0M", "thalweg.embedded.collectAfter=0M")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void healthNamesAProjectionThatMakesNoProgress() {
+        DocumentType<SharedMap> type = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
+        Semaphore destination = new Semaphore(0);
+        runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0")
+                .withBean(Projection.class,
+                        () -> Projection.of("index", type, id -> true, state -> destination.acquireUninterruptibly())
+                                .withPause(Duration.ZERO).withTimeLimit(Duration.ofMillis(100)))
+                .run(context -> {
+                    HealthIndicator indicator = context.getBean("thalwegHealthIndicator", HealthIndicator.class);
+                    context.getBean(ThalwegClient.class).open("plan", type).join().close();
+                    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                        Health health = indicator.health();
+                        assertThat(health.getStatus().getCode()).isEqualTo("DEGRADED");
+                        assertThat(health.getDetails()).containsEntry("warnings",
+                                List.of("The projection index makes no progress with the document plan"));
+                    });
+                    destination.release(10);
+                    await().atMost(Duration.ofMinutes(1)).until(() -> indicator.health().getStatus().getCode().equals("UP"));
+                });
+    }
+
+    @Test
     void aMisspeltPropertyFails() {
         runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.prot=0")
                 .run(context -> assertThat(context).getFailure().rootCause()
@@ -72,10 +111,10 @@ class SetupTest {
     void aClusterWithoutItsLibraryNamesTheDependency() {
         ClassLoader without = new FilteredClassLoader(ClusterAddress.CLASS);
 
-        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(null, "", 0), without)).isFalse();
-        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(false, "", 7072), without)).isFalse();
-        for (var cluster : List.of(new ThalwegProperties.Cluster(true, "", 0),
-                new ThalwegProperties.Cluster(null, "127.0.0.1", 0))) {
+        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(null, "", 0, null, null), without)).isFalse();
+        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(false, "", 7072, null, null), without)).isFalse();
+        for (var cluster : List.of(new ThalwegProperties.Cluster(true, "", 0, null, null),
+                new ThalwegProperties.Cluster(null, "127.0.0.1", 0, null, null))) {
             assertThatExceptionOfType(SetupException.class).isThrownBy(() -> LocalService.isClustered(cluster, without))
                     .withMessageContaining("Add dev.thalweg:thalweg-service-cluster");
         }

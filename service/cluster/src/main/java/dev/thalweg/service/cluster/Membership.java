@@ -1,11 +1,16 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.cluster.internal.ClusterStatus;
 import dev.thalweg.service.cluster.internal.NodeAddress;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -14,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +45,12 @@ final class Membership implements AutoCloseable {
 
         /** Called if this process can no longer join. */
         void restart(String reason);
+
+        /** Called if another running node has the address of this one. */
+        void addressTaken(String reason);
+
+        /** Returns the names of the members. */
+        Set<String> members();
     }
 
     private static final System.Logger LOG = System.getLogger(Membership.class.getName());
@@ -47,7 +60,11 @@ final class Membership implements AutoCloseable {
     /* The number of steps in which every running node renews its row. */
     private static final int RENEWAL = 3;
 
+    /* The least time for which a member can be without the database, while this node is not, before it is removed. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
     private final Node node;
+    private final TableComparison comparison;
     private final String self;
     private final NodeTable nodes;
     private final ListedNodes listed;
@@ -58,6 +75,10 @@ final class Membership implements AutoCloseable {
         return created;
     });
     private volatile boolean member;
+    /* Whether the row with this address is known to be that of this node. */
+    private volatile boolean ownsRow;
+    private volatile int failures;
+    private volatile Set<String> disagreeing = Set.of();
     /* Used on the thread only, like the fields below. */
     private @Nullable CompletableFuture<Cluster> started;
     private @Nullable Encryption encryption;
@@ -65,12 +86,18 @@ final class Membership implements AutoCloseable {
     private List<String> asked = List.of();
     private int attempts;
     private int searches;
+    private @Nullable Instant earlierRenewal;
+    private int unchangedSteps;
 
     /**
      * @param self the address of this node
      * @param listed are asked instead of the nodes in the database, unless there are none
      */
-    Membership(Node node, String self, DataSource database, ListedNodes listed) {
+    Membership(Node node, String self, DataSource database, ListedNodes listed, ClusterOptions options) {
+        // Where nodes may be slow to answer each other, they may also be slow to renew their rows.
+        long silence = Math.max(SILENCE.toSeconds(),
+                2 * options.heartbeatPause().plus(options.stableTime()).toSeconds());
+        comparison = new TableComparison(self, (int) (silence / STEP_SECONDS));
         this.node = node;
         this.self = self;
         this.listed = listed;
@@ -79,7 +106,6 @@ final class Membership implements AutoCloseable {
 
     /** Starts to join. */
     void start() {
-        thread.execute(() -> run(nodes::remove)); // An earlier process at this address was killed.
         var unused = thread.scheduleWithFixedDelay(() -> run(member ? this::renew : this::search), 0, STEP_SECONDS,
                 TimeUnit.SECONDS);
     }
@@ -87,7 +113,12 @@ final class Membership implements AutoCloseable {
     /** Called when this node has become a member. */
     void joined() {
         member = true;
-        thread.execute(() -> run(this::renew));
+        thread.execute(() -> run(() -> nodes.renew(credentials())));
+    }
+
+    /** Returns whether this node has joined and reaches the database, and what that says about the others. */
+    ClusterStatus status() {
+        return new ClusterStatus(member, failures < 2, disagreeing);
     }
 
     /** A request to the database. */
@@ -96,23 +127,88 @@ final class Membership implements AutoCloseable {
         void run() throws SQLException, GeneralSecurityException;
     }
 
-    private static void run(Step step) {
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the thread writes
+    private void run(Step step) {
         try {
             step.run();
+            failures = 0;
         } catch (GeneralSecurityException e) {
             LOG.log(System.Logger.Level.ERROR, "The credentials in the table cluster_node are damaged: {0}",
                     e.getMessage());
         } catch (SQLException | RuntimeException e) {
+            failures = Math.min(2, failures + 1);
+            comparison.interrupted();
             // Long outages are reported by the store.
             LOG.log(System.Logger.Level.DEBUG, "The nodes of the cluster cannot be read", e);
         }
     }
 
+    private @Nullable Credentials credentials() {
+        return encryption == null ? null : encryption.credentials();
+    }
+
     private void renew() throws SQLException {
-        nodes.renew(encryption == null ? null : encryption.credentials());
+        long begun = System.nanoTime();
+        List<NodeTable.Row> all = nodes.all();
+        if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(STEP_SECONDS)) {
+            comparison.interrupted();
+        }
+        TableComparison.Result result = comparison.compare(all, node.members(), credentials());
+        if (!result.disagreeing().isEmpty() && !result.disagreeing().equals(disagreeing)) {
+            LOG.log(System.Logger.Level.WARNING, "The cluster of {0} and the table cluster_node disagree about {1}",
+                    self, String.join(", ", result.disagreeing()));
+        }
+        disagreeing = result.disagreeing();
+        if (!result.otherCluster().isEmpty()) {
+            ownsRow = !result.otherCluster().contains(self);
+            node.restart("Another cluster uses the database, with " + String.join(", ", result.otherCluster()) + ".");
+            return;
+        }
+        // First, because a node that can only read the database must not remove others.
+        nodes.renew(credentials());
+        if (started != null && started.state() == Future.State.SUCCESS) {
+            remove(started.resultNow(), result.silent());
+        }
+    }
+
+    /* Such a member would keep documents that it cannot store. Unreachable ones are left to the split brain resolver. */
+    private static void remove(Cluster cluster, Set<String> silent) {
+        for (Member other : cluster.state().getMembers()) {
+            if (silent.contains(NodeWatcher.name(other)) && other.status().equals(MemberStatus.up())
+                    && !cluster.state().getUnreachable().contains(other)) {
+                LOG.log(System.Logger.Level.WARNING, "{0} is removed from the cluster, because it has stopped using"
+                        + " the database", NodeWatcher.name(other));
+                cluster.down(other.address());
+            }
+        }
+    }
+
+    /*
+     * A row with this address was left by a process that was killed. But every machine has the loopback addresses, so
+     * such a row can also belong to a node elsewhere, which then renews it.
+     */
+    private boolean claimRow() throws SQLException {
+        Instant renewal = !NodeAddress.parse(self).resolve("The address").isLoopbackAddress() ? null
+                : nodes.all().stream().filter(row -> row.address().equals(self)).map(NodeTable.Row::seen).findAny()
+                        .orElse(null);
+        Instant before = earlierRenewal;
+        earlierRenewal = renewal;
+        if (renewal != null && before != null && !renewal.equals(before)) {
+            unchangedSteps = 0;
+            node.addressTaken("A node on another machine also has the address " + self + " in the cluster. Give each"
+                    + " node an address at which the others can reach it.");
+        } else if (renewal == null || ++unchangedSteps >= RENEWAL) {
+            nodes.remove();
+            ownsRow = true;
+        }
+        return ownsRow;
     }
 
     private void search() throws SQLException, GeneralSecurityException {
+        if (!ownsRow && !claimRow()) {
+            searches++;
+            return;
+        }
         Credentials own = started != null && encryption == null ? null : fresh;
         List<NodeTable.Row> before = rows;
         rows = nodes.othersOrAdd(searches >= RENEWAL, own);
@@ -180,6 +276,12 @@ final class Membership implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        run(nodes::remove);
+        try {
+            if (ownsRow) {
+                nodes.remove();
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The row of this node cannot be removed", e);
+        }
     }
 }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 /*
  * A new node joins those in the table. Only a node that finds none creates a cluster, and the lock makes sure that there is
- * one such node. So there are never two clusters, even if nodes start at the same time or cannot reach each other.
+ * one such node. So there is one cluster even if nodes start at the same time or cannot reach each other. Only a node
+ * that pauses looks like one that was killed; TableComparison finds the second cluster that can then arise.
  *
  * Every row has the credentials of the cluster. So they disappear with its last node, and return by themselves if the
  * database is restored while nodes are running.
@@ -64,7 +65,7 @@ final class NodeTable {
                             .execute("DELETE FROM cluster_node WHERE seen < clock_timestamp() - interval '15 seconds'");
                 }
             }
-            List<Row> others = others(connection);
+            List<Row> others = rows(connection).stream().filter(row -> !row.address().equals(self)).toList();
             if (others.isEmpty()) {
                 add(connection, credentials);
             }
@@ -73,20 +74,26 @@ final class NodeTable {
         }
     }
 
-    private List<Row> others(Connection connection) throws SQLException {
-        List<Row> others = new ArrayList<>();
-        try (PreparedStatement select = connection.prepareStatement(
-                "SELECT address, seen, credentials FROM cluster_node WHERE address <> ? ORDER BY address")) {
-            select.setString(1, self);
+    private static List<Row> rows(Connection connection) throws SQLException {
+        List<Row> all = new ArrayList<>();
+        try (PreparedStatement select = connection
+                .prepareStatement("SELECT address, seen, credentials FROM cluster_node ORDER BY address")) {
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     String credentials = rows.getString(3);
-                    others.add(new Row(rows.getString(1), rows.getTimestamp(2).toInstant(),
+                    all.add(new Row(rows.getString(1), rows.getTimestamp(2).toInstant(),
                             credentials == null ? null : new Credentials(credentials)));
                 }
             }
         }
-        return others;
+        return all;
+    }
+
+    /** Returns the rows of all nodes, also that with the address of this one. */
+    List<Row> all() throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            return rows(connection);
+        }
     }
 
     /** Keeps this node in the table. */

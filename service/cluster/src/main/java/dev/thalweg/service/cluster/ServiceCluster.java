@@ -8,6 +8,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.cluster.internal.ClusterStatus;
 import dev.thalweg.service.cluster.internal.NodeAddress;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -150,11 +151,23 @@ public final class ServiceCluster implements AutoCloseable {
             system.actorOf(Props.create(NodeWatcher.class, () -> new NodeWatcher(ServiceCluster.this)),
                     "thalweg-nodes");
             Runnable removed = () -> restart(
-                    "This node was removed from the cluster, because the others could not reach it.");
+                    "This node was removed from the cluster, because it had lost the others or the database.");
             // Pekko can take long to end after a removal, and can also end without one.
             Cluster.get(system).registerOnMemberRemoved(removed);
             system.registerOnTermination(removed);
             return Cluster.get(system);
+        }
+
+        @Override
+        public Set<String> members() {
+            return members;
+        }
+
+        @Override
+        public void addressTaken(String reason) {
+            if (!joined.completeExceptionally(new IOException(reason))) {
+                LOG.log(System.Logger.Level.ERROR, reason);
+            }
         }
 
         @Override
@@ -180,6 +193,8 @@ public final class ServiceCluster implements AutoCloseable {
     private void joinAgain(DataSource database) {
         synchronized (starting) {
             member = false;
+            // Clients can move on now. Leaving waits for a database that may not answer.
+            links.keySet().forEach(this::lost);
             leave();
             sockets.accept(0, null);
             members = Set.of();
@@ -338,7 +353,7 @@ public final class ServiceCluster implements AutoCloseable {
      * @return completes when this node is a member
      */
     public CompletionStage<Void> join(DataSource database) {
-        Membership created = new Membership(new Joining(database), self(), database, listed);
+        Membership created = new Membership(new Joining(database), self(), database, listed, options);
         membership = created;
         created.start();
         return joined;
@@ -455,6 +470,12 @@ public final class ServiceCluster implements AutoCloseable {
     /** Returns the number of nodes of the cluster. */
     public int nodes() {
         return members.size();
+    }
+
+    /** Not API. */
+    public ClusterStatus status() {
+        Membership current = membership;
+        return current == null ? new ClusterStatus(false, true, Set.of()) : current.status();
     }
 
     /** Returns the number of documents that this node owns. */

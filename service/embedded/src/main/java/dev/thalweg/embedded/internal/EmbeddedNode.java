@@ -6,29 +6,34 @@ import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.cluster.internal.ClusterStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
-/** An embedded service as a node of a cluster. No other class uses that optional dependency. */
+/** An embedded service as a node of a cluster. Only its metrics also use that optional dependency. */
 public final class EmbeddedNode {
     private static final int USUAL_PORT = 7072;
     /* After all instances were killed, a new one waits 15 seconds for them. */
     private static final int JOIN_SECONDS = 120;
 
+    private final ClusterTimes times;
     private final EventLoops loops;
     private final DataSource database;
     private final ServiceCluster cluster;
 
     /** Listens for other nodes, and adds this one to a shutdown. */
-    public EmbeddedNode(ClusterAddress address, DataSource database, ServerSettings settings, Shutdown shutdown)
-            throws IOException {
+    public EmbeddedNode(ClusterAddress address, ClusterTimes times, DataSource database, ServerSettings settings,
+            Shutdown shutdown) throws IOException {
+        this.times = times;
         this.database = database;
         EventLoops given = settings.eventLoops();
         loops = given == null ? new EventLoops(settings.options().eventLoops()) : given;
@@ -41,7 +46,7 @@ public final class EmbeddedNode {
     }
 
     /* An instance that returns with the address that it had is admitted at once. */
-    private static ServiceCluster listen(InetAddress host, EventLoops loops) throws IOException {
+    private ServiceCluster listen(InetAddress host, EventLoops loops) throws IOException {
         try {
             return listen(host, USUAL_PORT, loops);
         } catch (IOException taken) {
@@ -56,9 +61,10 @@ public final class EmbeddedNode {
         }
     }
 
-    private static ServiceCluster listen(InetAddress host, int port, EventLoops loops) throws IOException {
+    private ServiceCluster listen(InetAddress host, int port, EventLoops loops) throws IOException {
         return ServiceCluster.start(new ClusterSettings(host.getHostAddress(), port, List.of()),
-                ClusterOptions.embedded(new InetSocketAddress(host, port)), loops.next());
+                ClusterOptions.embedded(new InetSocketAddress(host, port), times.heartbeatPause(), times.stableTime()),
+                loops.next());
     }
 
     /** Returns settings with which a server serves the documents of all nodes. */
@@ -82,8 +88,20 @@ public final class EmbeddedNode {
         }
     }
 
-    /** Returns the number of nodes, or 0 while this one is not among them. */
-    public int nodes() {
-        return cluster.nodes();
+    /** Returns why this instance cannot serve documents, or null if it can. */
+    public @Nullable String problem() {
+        ClusterStatus status = cluster.status();
+        return !status.reachesDatabase() ? "The service's database is not available"
+                : !status.member() ? "The service is joining its cluster again" : null;
+    }
+
+    /** Describes a difference between the cluster and the database, or returns null if there is none. */
+    public @Nullable String warning() {
+        Set<String> nodes = cluster.status().disagreeing();
+        return nodes.isEmpty() ? null : "The cluster and the database disagree about " + String.join(", ", nodes);
+    }
+
+    ServiceCluster cluster() {
+        return cluster;
     }
 }

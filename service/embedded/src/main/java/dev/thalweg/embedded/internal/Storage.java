@@ -68,6 +68,7 @@ public final class Storage implements AutoCloseable {
 
     /** Opens a folder, which is created if it is missing. Only one process can do this at a time. */
     public static Storage folder(Path folder) throws StoreException {
+        DoubtfulSettings.checkPath(folder);
         prepare(folder);
         return new Storage(SqliteStore.open(folder), () -> {
             Path localFirst = folder.resolve(DataFolder.LOCAL_FIRST);

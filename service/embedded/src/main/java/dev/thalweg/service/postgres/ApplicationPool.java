@@ -11,7 +11,8 @@ import org.postgresql.core.BaseConnection;
 final class ApplicationPool implements ConnectionSource {
     private final DataSource source;
     private final String schema;
-    private final String settings;
+    /* The server's synchronous_commit. */
+    private final String commit;
 
     /** @throws SQLException if the source has no connection, or one to another kind of database */
     ApplicationPool(DataSource source, String schema) throws SQLException {
@@ -25,7 +26,7 @@ final class ApplicationPool implements ConnectionSource {
             try (Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery("SHOW synchronous_commit")) {
                 row.next();
-                settings = Connections.settings("SET LOCAL ", schema, row.getString(1));
+                commit = row.getString(1);
             }
             if (!connection.getAutoCommit()) {
                 connection.rollback();
@@ -40,9 +41,14 @@ final class ApplicationPool implements ConnectionSource {
 
     @Override
     public Connection open() throws SQLException {
+        return open(false);
+    }
+
+    private Connection open(boolean migrating) throws SQLException {
         Connection connection = source.getConnection();
         try {
-            return PoolerConnection.borrow(connection, schema, settings);
+            return PoolerConnection.borrow(connection, schema,
+                    Connections.settings("SET LOCAL ", schema, commit, migrating));
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;
@@ -51,6 +57,6 @@ final class ApplicationPool implements ConnectionSource {
 
     @Override
     public Connection openWithoutTimeout() throws SQLException {
-        return open();
+        return open(true);
     }
 }

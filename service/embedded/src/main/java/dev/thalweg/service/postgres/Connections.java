@@ -26,6 +26,14 @@ final class Connections {
     /* A server that does not answer for this long is considered lost. */
     private static final int ANSWER_SECONDS = 60;
     private static final int RECHECK_SECONDS = 3600;
+    /* The server then ends the transaction of a machine that has failed, and releases its locks. */
+    private static final String IDLE_LIMIT = "'10s'";
+    /* Longer, so that a statement outlasts such a transaction. */
+    private static final String LOCK_LIMIT = "'20s'";
+    private static final String MIGRATION_LIMIT = "'1h'";
+    /* No other limit ends a session whose machine has failed while a statement or its result was being transferred. */
+    private static final String KEEP_ALIVE = "SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 3;"
+            + " SET tcp_keepalives_count = 3; SET tcp_user_timeout = '60s'; ";
 
     private final PGSimpleDataSource source = new PGSimpleDataSource();
     private final int answerSeconds;
@@ -77,18 +85,18 @@ final class Connections {
     }
 
     Connection open() throws SQLException {
-        return open(answerSeconds);
+        return open(answerSeconds, false);
     }
 
     /** Opens a connection whose statements can take any time. */
     Connection openWithoutTimeout() throws SQLException {
-        return open(0);
+        return open(0, true);
     }
 
-    private Connection open(int timeoutSeconds) throws SQLException {
+    private Connection open(int timeoutSeconds, boolean migrating) throws SQLException {
         Connection connection = source.getConnection();
         try {
-            Connection prepared = prepare(connection);
+            Connection prepared = prepare(connection, migrating);
             connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds));
             return prepared;
         } catch (SQLException | RuntimeException e) {
@@ -97,14 +105,21 @@ final class Connections {
         }
     }
 
-    /** Returns the statements that select the schema and durable commits, given the server's synchronous_commit. */
-    static String settings(String set, String schema, String commit) {
+    /**
+     * Returns the statements that select the schema, durable commits and time limits.
+     *
+     * @param commit the server's synchronous_commit
+     * @param migrating whether transactions may have to wait for a migration
+     */
+    static String settings(String set, String schema, String commit, boolean migrating) {
         // The other values also wait for the server's disk, and some for standby servers.
         return set + "search_path = " + Schemas.quote(schema) + "; " + set + "synchronous_commit = "
-                + Schemas.quote(commit.equals("off") ? "on" : commit);
+                + Schemas.quote(commit.equals("off") ? "on" : commit) + "; "
+                + set + "idle_in_transaction_session_timeout = " + (migrating ? MIGRATION_LIMIT : IDLE_LIMIT) + "; "
+                + set + "lock_timeout = " + (migrating ? MIGRATION_LIMIT : LOCK_LIMIT);
     }
 
-    private Connection prepare(Connection connection) throws SQLException {
+    private Connection prepare(Connection connection, boolean migrating) throws SQLException {
         PGConnection driver = connection.unwrap(PGConnection.class);
         try (Statement statement = connection.createStatement()) {
             boolean direct;
@@ -118,11 +133,11 @@ final class Connections {
                 commit = row.getString(2);
                 observer.opened(connection, row.getString(3), row.getBoolean(4));
             }
-            String settings = settings(direct ? "SET " : "SET LOCAL ", schema, commit);
+            String settings = settings(direct ? "SET " : "SET LOCAL ", schema, commit, migrating);
             if (!direct) {
                 return PoolerConnection.wrap(connection, schema, settings);
             }
-            statement.execute(settings);
+            statement.execute(KEEP_ALIVE + settings);
             return connection;
         }
     }

@@ -6,6 +6,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
+import dev.thalweg.service.postgres.internal.LongTransaction;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -209,7 +210,11 @@ final class PostgresCleaning {
             connection.setAutoCommit(false);
             if (tryLock(connection)) {
                 Connection holder = connection;
-                return () -> end(holder);
+                LongTransaction open = LongTransaction.keep(holder);
+                return () -> {
+                    open.close();
+                    end(holder);
+                };
             }
             end(connection);
             return null;
@@ -229,13 +234,10 @@ final class PostgresCleaning {
         try (Statement statement = connection.createStatement()) {
             // Otherwise the transaction could keep its snapshot, and VACUUM could not remove the deleted rows.
             statement.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            boolean locked;
             try (ResultSet row = statement.executeQuery(
                     "SELECT pg_try_advisory_xact_lock(" + RESERVATION + ", hashtext(current_schema()))")) {
-                locked = row.next() && row.getBoolean(1);
+                return row.next() && row.getBoolean(1);
             }
-            statement.execute("SET LOCAL idle_in_transaction_session_timeout = 0");
-            return locked;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.postgres.internal.LongTransaction;
 import dev.thalweg.service.postgres.internal.Migrations;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -168,9 +169,9 @@ public final class PostgresDatabase implements AutoCloseable {
         // Flyway's own lock does not cover its decision whether a schema is new.
         try (Connection lock = connections.openWithoutTimeout(); Statement statement = lock.createStatement()) {
             lock.setAutoCommit(false);
-            statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ");"
-                    + " SET LOCAL idle_in_transaction_session_timeout = 0");
-            try {
+            statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ")");
+            LongTransaction open = LongTransaction.keep(lock);
+            try (open) {
                 migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target(Compression.EARLIER));
                 migrate(flyway(schemas.tables(), ADDITIONS, HISTORY_OF_ADDITIONS).ignoreMigrationPatterns("*:future"));
                 permitCompression();

@@ -5,13 +5,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The meaning of PostgreSQL's error codes, see appendix A of its manual. */
 final class SqlErrors {
+    /* The server has ended the session because this process has paused inside a transaction. */
+    private static final String IDLE_TOO_LONG = "25P03";
+
     private SqlErrors() {}
 
     /** Returns whether the server cannot be used at the moment, for example because it is being restarted. */
     static boolean isOutage(SQLException error) {
         String state = state(error);
         return state != null && (state.startsWith("08") || state.startsWith("57P0") || state.equals("53300")
-                || isReadOnly(error));
+                || state.equals(IDLE_TOO_LONG) || isReadOnly(error));
     }
 
     /** Returns whether a change was sent to a standby server, or to a database that is read-only for a while. */

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.service.operations.Logs;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,6 +15,9 @@ final class AuditArguments {
     /** Configures the log. */
     void configure(Logs.Format format) {
         Logs.configure(format, file);
+        if (file != null) {
+            DoubtfulSettings.checkPath(file);
+        }
     }
 
     /** Records an action of the user who started this program. */

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.internal.backup.Backup;
@@ -23,6 +24,7 @@ final class BackupCommand extends AdminCommand {
     int run() throws StoreException, IOException, SQLException {
         Place from = place(source);
         Place.Folder to = Place.Folder.named(backup);
+        DoubtfulSettings.checkPath(to.path());
         AuditArguments.record("backup", Map.of("source", from.toString(), "target", to.toString()));
         Report report = report();
         Backup.write(from, to.path(), report);

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.ClusterTimes;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.cluster.internal.NodeAddress;
@@ -11,10 +12,6 @@ import picocli.CommandLine.Option;
 
 /** The options of clusters. */
 final class ClusterArguments {
-    /* Two heartbeats. */
-    private static final long MIN_MILLIS = 1000;
-    private static final long MAX_MILLIS = 600_000;
-
     @Option(names = "--cluster", paramLabel = "HOST:PORT", description = "Address of this service for the other services of its cluster, which share a database, for example 10.0.0.1:7072 or [fd00::1]:7072.")
     private @Nullable String address;
 
@@ -70,10 +67,6 @@ final class ClusterArguments {
     }
 
     private static Duration time(String option, long millis) {
-        if (millis < MIN_MILLIS || millis > MAX_MILLIS) {
-            throw new IllegalArgumentException(
-                    option + " must be from " + MIN_MILLIS + " to " + MAX_MILLIS + " milliseconds, was " + millis);
-        }
-        return Duration.ofMillis(millis);
+        return ClusterTimes.checked(option, Duration.ofMillis(millis));
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.service.settings.internal.Quantities;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,6 @@ final class RetentionArguments {
                     + " must be a number of days, hours, minutes or seconds, such as 30d, 12h, 90m or 45s, was '"
                     + value + "'");
         }
-        return Duration.ofMillis(millis);
+        return DoubtfulSettings.isAmbiguous(option, value) ? null : Duration.ofMillis(millis);
     }
 }

@@ -24,8 +24,10 @@ public record ClusterOptions(@Nullable InetSocketAddress listening, Duration hea
         this(listening, heartbeatPause, stableTime, false);
     }
 
-    /** Returns the options of a node inside an application. */
-    public static ClusterOptions embedded(InetSocketAddress listening) {
-        return new ClusterOptions(listening, DEFAULT.heartbeatPause, DEFAULT.stableTime, true);
+    /** Returns the options of a node inside an application. A time that is null has its default. */
+    public static ClusterOptions embedded(InetSocketAddress listening, @Nullable Duration heartbeatPause,
+            @Nullable Duration stableTime) {
+        return new ClusterOptions(listening, heartbeatPause == null ? DEFAULT.heartbeatPause : heartbeatPause,
+                stableTime == null ? DEFAULT.stableTime : stableTime, true);
     }
 }

@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class SharedTransaction implements AutoCloseable {
     private final Connection real;
     private final Connection shared = proxy(Connection.class, (proxy, method, arguments) -> call(method, arguments));
+    private final LongTransaction open;
     private boolean failed;
 
-    private SharedTransaction(Connection real) {
+    private SharedTransaction(Connection real) throws SQLException {
         this.real = real;
+        // The transaction is idle while files are read or written, which can take any time.
+        open = LongTransaction.keep(real);
     }
 
     /** Begins a transaction that writes. */
@@ -31,14 +34,12 @@ public final class SharedTransaction implements AutoCloseable {
         Connection connection = source.getConnection();
         try {
             connection.setAutoCommit(false);
-            try (var statement = connection.createStatement()) {
-                if (snapshot) {
+            if (snapshot) {
+                try (var statement = connection.createStatement()) {
                     // The query fixes the moment. Rows that a policy hides must be an error, and not be left out.
                     statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;"
                             + " SET LOCAL row_security = off; SELECT 1");
                 }
-                // The transaction is idle while files are read or written, which can take any time.
-                statement.execute("SET LOCAL idle_in_transaction_session_timeout = 0");
             }
             return new SharedTransaction(connection);
         } catch (SQLException e) {
@@ -102,6 +103,7 @@ public final class SharedTransaction implements AutoCloseable {
     /** Rolls back what was not committed. */
     @Override
     public void close() throws SQLException {
+        open.close();
         try (Connection connection = real) {
             if (!connection.isClosed()) {
                 connection.rollback();

@@ -1,0 +1,43 @@
+package dev.thalweg.embedded.internal;
+
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Warns about values that are valid, but probably mean something else than their author intended. */
+public final class DoubtfulSettings {
+    private static final System.Logger LOG = System.getLogger(DoubtfulSettings.class.getName());
+    /* Durations ignore the case of their units, but ISO 8601 and backup programs write months like this. */
+    private static final Pattern MONTHS = Pattern.compile("\\s*\\+?([\\d.,]+)\\h*M\\s*");
+    private static final Pattern UNEXPANDED = Pattern.compile("(?:^|(?<=[/\\\\]))~(?=$|[/\\\\])|\\$\\{[^}]*}");
+
+    private DoubtfulSettings() {}
+
+    /**
+     * Returns whether the age at which data is deleted could mean minutes or months, and warns if so. The caller then
+     * deletes nothing.
+     *
+     * @param text the value as it was written, or null if it is not set
+     */
+    public static boolean isAmbiguous(String name, @Nullable String text) {
+        Matcher months = MONTHS.matcher(text == null ? "" : text);
+        if (!months.matches()) {
+            return false;
+        }
+        String number = months.group(1);
+        LOG.log(System.Logger.Level.WARNING, name + " is " + number + "M, which can mean " + number + " minutes or "
+                + number + " months. It deletes nothing until it is corrected: write " + number
+                + "m for minutes, or a number of days such as 90d.");
+        return true;
+    }
+
+    /** Warns if a path contains {@code ~} or a variable, which only a shell would have replaced. */
+    public static void checkPath(Path path) {
+        Matcher literal = UNEXPANDED.matcher(path.toString());
+        if (literal.find()) {
+            LOG.log(System.Logger.Level.WARNING, "The path " + path + " contains " + literal.group()
+                    + ", which is not replaced. It stands for " + path.toAbsolutePath().normalize() + ".");
+        }
+    }
+}

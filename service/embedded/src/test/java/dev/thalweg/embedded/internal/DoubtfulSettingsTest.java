@@ -1,0 +1,50 @@
+package dev.thalweg.embedded.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DoubtfulSettingsTest {
+    private final Logger log = Logger.getLogger(DoubtfulSettings.class.getName());
+    private final List<String> warnings = new ArrayList<>();
+
+    @BeforeEach
+    void listen() {
+        log.setFilter(entry -> !warnings.add(entry.getMessage()));
+    }
+
+    @AfterEach
+    void stop() {
+        log.setFilter(null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"18M", " 18 M", "+18M"})
+    void aCapitalMCanMeanMonths(String text) {
+        assertThat(DoubtfulSettings.isAmbiguous("retention", text)).isTrue();
+        assertThat(warnings).singleElement().asString().contains("retention", "18 minutes", "18 months");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"18m", "18min", "18MS", "PT18M", "18D", ""})
+    void otherUnitsAreClear(String text) {
+        assertThat(DoubtfulSettings.isAmbiguous("retention", text)).isFalse();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void warnsAboutWhatOnlyAShellReplaces() {
+        for (String path : List.of("~/plans", "etc/~/plans", "${STATE}/plans", "plans~", "PROGRA~1/plans", "$plans")) {
+            DoubtfulSettings.checkPath(Path.of(path));
+        }
+        assertThat(warnings).hasSize(3).allMatch(warning -> warning.contains(Path.of("").toAbsolutePath().toString()));
+    }
+}
