@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,5 +21,11 @@ class InMemoryModuleIT {
         assertThat(ProcessCommand.of("node", "e2e/module/in-memory.mjs", "web/target/module/" + module,
                 folder.toString()).folder(ROOT).run().lines())
                 .containsExactly("settled", "paused", "users", "stored", "refused", "closed", "bundled");
+    }
+
+    @Test
+    void rejectionsAndRestores() throws Exception {
+        assertThat(ProcessCommand.of("node", "e2e/module/decisions.mjs", "web/target/module/thalweg-full.js")
+                .folder(ROOT).run().lines()).containsExactly("synced", "turns", "restore");
     }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A container as a {@link Replica}. */
@@ -67,6 +68,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         container.subscribe(event -> note(checks.problemOf(event)));
         container.begin(surroundings, base, SummaryBase.protocol(source.summary()).minimumSequenceNumber(), List.of(),
                 null);
+        source.loaded().accept(this);
         for (SequencedMessage message : SummaryBase.logTail(source.summary())) {
             if (message.sequenceNumber() == sequenceNumber() + 1) {
                 apply(message);
@@ -146,6 +148,12 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     @Override
     public void omit(Predicate<Operation> test) {
         omitted = test;
+    }
+
+    @Override
+    public @Nullable JsonObject keepPlaces(Supplier<@Nullable JsonObject> places) {
+        garbage.places = places;
+        return garbage.storedPlaces;
     }
 
     @Override

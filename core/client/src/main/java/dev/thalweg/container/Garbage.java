@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * for this purpose and that all clients copy.
  */
 final class Garbage implements Replica.Observer {
+    private static final String PLACES = "places";
+    private static final String SEQUENCE_NUMBER = "sequenceNumber";
+
+    /** See {@link Replica#keepPlaces}. */
+    final @Nullable JsonObject storedPlaces;
+    Supplier<@Nullable JsonObject> places = () -> null;
     private final Container container;
     private final Set<String> removed = new LinkedHashSet<>();
     /* By id, see References. An operation that mentions one ends its time. */
@@ -46,9 +53,20 @@ final class Garbage implements Replica.Observer {
         GarbageState state = GarbageState.read(folder == null ? null : folder.text(GarbageState.BLOB), sequenceNumber);
         since.putAll(state.since());
         complete = state.complete();
+        storedPlaces = readPlaces(folder == null ? null : folder.text(PLACES), sequenceNumber);
         String list = folder == null ? null : folder.text(SummaryWriter.DELETED_NODES);
         if (list != null) {
             removed.addAll(JsonCasts.array(JsonValue.parse(list), SummaryWriter.DELETED_NODES).strings());
+        }
+    }
+
+    /* A blob that is invalid, or that a client has copied from another summary, says nothing. */
+    private static @Nullable JsonObject readPlaces(@Nullable String text, int sequenceNumber) {
+        try {
+            return text != null && JsonValue.parse(text) instanceof JsonObject json
+                    && JsonValue.of(sequenceNumber).equals(json.get(SEQUENCE_NUMBER)) ? json : null;
+        } catch (ProtocolException e) {
+            return null;
         }
     }
 
@@ -95,6 +113,10 @@ final class Garbage implements Replica.Observer {
         }
         if (complete || !since.isEmpty()) {
             folder.text(GarbageState.BLOB, new GarbageState(since, complete).write(container.sequenceNumber()));
+        }
+        JsonObject lastPlaces = places.get();
+        if (lastPlaces != null) {
+            folder.text(PLACES, lastPlaces.with(SEQUENCE_NUMBER, JsonValue.of(container.sequenceNumber())).toJson());
         }
         SummaryNode.Tree state = folder.build();
         if (state.entries().isEmpty()) {

@@ -12,6 +12,7 @@ import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Rejections;
+import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.sequencing.Ticket;
@@ -83,7 +84,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         Replica.Batch batch = null;
         Decision decision;
         try {
-            batch = replica(document).prepare(messages);
+            batch = replica(document, rules != null).prepare(messages);
             decision = Decision.of(batch.problem());
             if (decision instanceof Decision.Accept) {
                 decision = PartLimits.check(client.scopes(), messages, batch, null);
@@ -105,12 +106,13 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         return decision;
     }
 
-    private Replica replica(LoopbackDocument document) throws ProtocolException {
+    private Replica replica(LoopbackDocument document, boolean ruled) throws ProtocolException {
         String id = document.documentId;
         Replica replica = replicas.get(id);
         if (replica == null) {
             replica = types.replica(new Replica.Source(id, document.latestSummary(), Long.MAX_VALUE,
-                    sessionUsers.computeIfAbsent(id, absent -> new HashMap<>())));
+                    sessionUsers.computeIfAbsent(id, absent -> new HashMap<>()))
+                    .whenLoaded(loaded -> LastPlaces.follow(loaded, ruled)));
             replicas.put(id, replica);
         }
         while (replica.sequenceNumber() < document.log().size()) {

@@ -13,6 +13,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.EditAuthor;
+import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.storage.MemoryObjectStore;
@@ -62,7 +63,8 @@ final class LoopbackRules implements LoopbackChecks {
             return message;
         }
         StoredSummary latest = document.latestSummary();
-        Replica replica = Replica.load(types, document.documentId, latest);
+        Replica replica = types.replica(new Replica.Source(document.documentId, latest, Long.MAX_VALUE, new HashMap<>())
+                .whenLoaded(loaded -> LastPlaces.follow(loaded, true)));
         SubstituteSummary.Parent parent = new SubstituteSummary.Parent(latest.handle(), replica.sequenceNumber(),
                 latest.tree());
         while (replica.sequenceNumber() < message.referenceSequenceNumber()) {

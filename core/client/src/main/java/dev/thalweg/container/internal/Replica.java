@@ -10,8 +10,10 @@ import dev.thalweg.protocol.SequencedMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +37,21 @@ public interface Replica {
      * @param capacity     the estimate that the summary may not exceed
      * @param sessionUsers the users of the ID compressor's sessions by session. The replica updates it. Summaries do
      *                     not contain that, so pass the same map to the next replica of the document
+     * @param loaded       receives the replica before it applies any message
      */
     record Source(String documentId, StoredSummary summary, long maxBytes, long capacity,
-            Map<String, String> sessionUsers) {
+            Map<String, String> sessionUsers, Consumer<Replica> loaded) {
+        /** Creates a source for a replica that nobody follows from its summary on. */
+        public Source(String documentId, StoredSummary summary, long maxBytes, long capacity,
+                Map<String, String> sessionUsers) {
+            this(documentId, summary, maxBytes, capacity, sessionUsers, replica -> {});
+        }
+
+        /** Returns a copy with another value of {@code loaded}. */
+        public Source whenLoaded(Consumer<Replica> listener) {
+            return new Source(documentId, summary, maxBytes, capacity, sessionUsers, listener);
+        }
+
         /** Creates a source whose capacity is {@code maxBytes}. */
         public Source(String documentId, StoredSummary summary, long maxBytes, Map<String, String> sessionUsers) {
             this(documentId, summary, maxBytes, maxBytes, sessionUsers);
@@ -223,4 +237,13 @@ public interface Replica {
 
     /** Returns the one object of a class that lives as long as this replica, such as an index. The first call creates it. */
     <T> T companion(Class<T> type, Function<Replica, T> create);
+
+    /**
+     * Makes the summaries of this replica contain the last places of the structures that nothing refers to.
+     *
+     * @param places returns them, or null to store nothing
+     * @return those in the summary from which the replica was loaded, or null
+     */
+    @Nullable
+    JsonObject keepPlaces(Supplier<@Nullable JsonObject> places);
 }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public final class ChangeRecorder implements Replica.Observer {
      * @throws IllegalStateException if other code has applied it
      */
     public static BatchChanges apply(Replica.Batch batch) {
-        return batch.replica().companion(ChangeRecorder.class, ChangeRecorder::attach).record(batch);
+        return of(batch.replica()).record(batch);
     }
 
     /**
@@ -75,7 +76,7 @@ public final class ChangeRecorder implements Replica.Observer {
      * the value of an earlier change contains, so each can be applied to the result of the previous one.
      */
     public static BatchChanges apply(Replica replica, SequencedMessage message) {
-        ChangeRecorder recorder = replica.companion(ChangeRecorder.class, ChangeRecorder::attach);
+        ChangeRecorder recorder = of(replica);
         recorder.dropUnasked();
         recorder.last.expire();
         recorder.current.withoutRepetitions = true;
@@ -97,6 +98,29 @@ public final class ChangeRecorder implements Replica.Observer {
         recorder.structures.values().forEach(structure -> structure.added = true);
         recorder.requireReadable(null);
         return recorder.take();
+    }
+
+    /** Returns the recorder of a replica. From now on, it follows all messages. */
+    static ChangeRecorder of(Replica replica) {
+        return replica.companion(ChangeRecorder.class, ChangeRecorder::attach);
+    }
+
+    /** Returns the data structures and data stores that the document has now, with their handles. */
+    Map<Target, Handle> targets() {
+        dropUnasked();
+        Map<Target, Handle> all = new LinkedHashMap<>();
+        container.observeObjects(object -> {
+            Structure structure = structures.get(object);
+            if (structure != null) {
+                all.put(structure, structure.handle);
+            }
+        }).cancel();
+        new TreeMap<>(stores).forEach((id, store) -> {
+            if (container.resolve(new Handle("/" + id)) instanceof Resolved.Store) {
+                all.put(store, new Handle("/" + id));
+            }
+        });
+        return all;
     }
 
     private static ChangeRecorder attach(Replica replica) {
@@ -239,7 +263,8 @@ public final class ChangeRecorder implements Replica.Observer {
         });
     }
 
-    private @Nullable Target target(Handle handle) {
+    @Nullable
+    Target target(Handle handle) {
         return switch (container.resolve(handle)) {
             case Resolved.Structure found -> structures.get(found.object());
             case Resolved.Store found -> store(found.id());

@@ -59,6 +59,9 @@ final class HandleIndex {
     /** A place in the structure of a part. */
     record Holder(Target part, Object place) {}
 
+    /** Where a holder had the handle of a target when it ceased to refer to it. */
+    record LastPlace(List<String> path, List<String> identifiers) {}
+
     /** @param inner the path of the handle inside the value at the place */
     private record Key(Target holder, Object place, List<String> inner, Handle handle) {}
 
@@ -108,14 +111,25 @@ final class HandleIndex {
             dangling.remove(reference);
             Target target = reference.target;
             if (target != null) {
-                List<String> last = path.get();
-                reference.path = () -> last;
                 key.holder.outgoing.remove(reference);
                 target.incoming.remove(reference);
-                target.former = target.former.isEmpty() ? new LinkedHashMap<>(2) : target.former;
-                target.former.put(key.holder, reference);
+                erased(target, key.holder, key.handle,
+                        new LastPlace(join(path.get(), key.inner), key.holder.identifiers(key.place)));
             }
         }
+    }
+
+    /** Notes where a holder has last referred to a target. */
+    static void erased(Target target, Target holder, Handle handle, LastPlace place) {
+        Reference reference = new Reference(new Key(holder, place, List.of(), handle), place::path);
+        reference.fresh = false;
+        target.former = target.former.isEmpty() ? new LinkedHashMap<>(2) : target.former;
+        target.former.put(holder, reference);
+    }
+
+    /** Visits the holders that have ceased to refer to a target. */
+    static void lastPlaces(Target target, BiConsumer<Target, LastPlace> visitor) {
+        target.former.forEach((holder, reference) -> visitor.accept(holder, (LastPlace) reference.key.place));
     }
 
     /** Makes a data store refer to one of its channels. */
@@ -238,11 +252,13 @@ final class HandleIndex {
         boolean isFresh = top.target.newParts.contains(part);
         for (Way way = top; way != null && way.down != null; way = way.below) {
             path = join(path, join(way.down.path.get(), way.down.key.inner));
-            identifiers = join(identifiers, way.target.identifiers(way.down.key.place));
+            identifiers = join(identifiers, way.down.key.place instanceof LastPlace last ? last.identifiers()
+                    : way.target.identifiers(way.down.key.place));
             isFresh |= way.down.fresh;
         }
         return new Location(part, path, isFresh, identifiers,
-                top.down == null ? null : new Holder(top.target, top.down.key.place));
+                top.down == null || top.down.key.place instanceof LastPlace ? null
+                        : new Holder(top.target, top.down.key.place));
     }
 
     static List<String> join(List<String> first, List<String> second) {

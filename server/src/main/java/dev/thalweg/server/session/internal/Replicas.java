@@ -6,6 +6,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.server.Limit;
@@ -165,7 +166,7 @@ public final class Replicas {
             }
             Replica replica = load(new Replica.Source(document.documentId(),
                     new StoredSummary(latest, objects.readWithoutAttachments(commit.tree())), maxBytes, capacity,
-                    sessionUsers));
+                    sessionUsers, loaded -> LastPlaces.follow(loaded, summaries.reserved(document))));
             follow(document, replica, last, capacity);
             return replica;
         } catch (StagedObjects.ReadFailure e) {
