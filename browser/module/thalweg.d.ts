@@ -577,6 +577,18 @@ export type Resolved =
     | { readonly kind: "blob" }
     | { readonly kind: "missing"; readonly path: string };
 
+/** Work that is missing in a document, because the service has rejected it or another user has deleted its place. */
+export interface ReturnedWork<S extends ContainerSchema = ContainerSchema> {
+    /** The document as the user last saw it with the work: a closed container, which can be read. */
+    readonly document: Container<S>;
+    /** The operations that had no effect, oldest first, each with its reason. */
+    readonly edits: readonly UnsentEdit[];
+    /** The reason for the first edit, such as the text of a rule. */
+    readonly reason: string;
+    /** Deletes the work from the store. Does nothing without a store, or after the document was closed. */
+    dismiss(): void;
+}
+
 /** An edit that the service has rejected, and that the client has therefore taken back. */
 export interface RejectedEdit {
     /** The text of the rule, for the author. */
@@ -746,6 +758,13 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * @throws if the document has no store
      */
     onUnsentWork(listener: (work: { readonly document: Container<S>; readonly edits: readonly UnsentEdit[] }) => unknown): void;
+    /**
+     * Sets the listener for work that the service has rejected, or whose place another user has deleted. It is called once for
+     * all edits that were pending together, when the service has decided on them, also for containers that replace this one.
+     * With a store, each opening returns the work again until it is dismissed, and {@link onUnsentWork} receives it if this
+     * listener is not set. Without a store, set it before the edits are made.
+     */
+    onReturnedWork(listener: (work: ReturnedWork<S>) => void): void;
     /**
      * Deletes the edits that the service has not acknowledged, including those of earlier openings and those that wait for
      * {@link onUnsentWork}. Edits that are on their way may still arrive. If this container has pending edits, the document

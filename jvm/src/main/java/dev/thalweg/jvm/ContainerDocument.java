@@ -5,6 +5,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Quorum;
 import dev.thalweg.container.Replacement;
+import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.StoredContainer;
 import dev.thalweg.container.UnsentEdit;
@@ -46,6 +47,7 @@ final class ContainerDocument<T> extends SharedDocument<T> {
     private final Listeners<JsonObject> editors = new Listeners<>();
     private Container container;
     private boolean closingStore;
+    private boolean hasReturnedWorkListener;
     /* How many of the container's unsent edits were reported while it was open. */
     private int refusals;
     /* Whether the user has lost the right to write, and results may still be pending from before. */
@@ -200,7 +202,16 @@ final class ContainerDocument<T> extends SharedDocument<T> {
                 listener.accept(new UnsentWork<>(type.in(work.document()), work.edits()));
                 received.succeeded(true);
             });
+        } else if (!hasReturnedWorkListener) {
+            container.onReturnedWork(work -> listener.accept(new UnsentWork<>(type.in(work.document()), work.edits())));
         }
+    }
+
+    @Override
+    void receiveReturnedWork(Consumer<? super ReturnedWork<T>> listener) {
+        hasReturnedWorkListener = true;
+        container.onReturnedWork(work -> listener.accept(
+                new ReturnedWork<>(type.in(work.document()), work.edits(), () -> platform().execute(work::dismiss))));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.DeferredEdits;
@@ -408,9 +409,27 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     /**
+     * Sets the listener for work that the service has rejected, or whose place another user has deleted. It is called once
+     * for all edits that were pending together, when the service has decided on them. With a store, each opening returns
+     * the work again until it is {@linkplain ReturnedWork#dismiss dismissed}. Without this listener, {@link #onUnsentWork}
+     * receives the work. Local-first documents have no such work.
+     *
+     * @param listener runs on the client's thread. Without a store, it must be set before the edits are made
+     */
+    public final void onReturnedWork(Consumer<? super ReturnedWork<T>> listener) {
+        this.<@Nullable Void>inspect(() -> {
+            receiveReturnedWork(listener);
+            return null;
+        });
+    }
+
+    /** Passes returned work to a listener, now and later. */
+    void receiveReturnedWork(Consumer<? super ReturnedWork<T>> listener) {}
+
+    /**
      * Deletes the edits of a service document that the service has not acknowledged, from the value and from the store. This
-     * includes those of earlier openings and those that wait for {@link #onUnsentWork}. Edits that are on their way may
-     * still arrive. Earlier edits cannot be undone any more.
+     * includes those of earlier openings and those that wait for {@link #onUnsentWork} or a dismissal. Edits that are on their
+     * way may still arrive. Earlier edits cannot be undone any more.
      *
      * @return completes when the store no longer has them; fails with an {@link IllegalStateException} if the document is
      *         local-first, or has no store and is not connected and {@linkplain #isLocked locked}

@@ -523,6 +523,11 @@ public final class JsContainer {
     }
 
     @JSExport
+    public void onReturnedWork(JSObject listener) {
+        JsUnsentEdits.onReturned(container, listener, document -> new JsContainer(document, platform, typed));
+    }
+
+    @JSExport
     public JSPromise<Object> discardPending() {
         return JsPromises.<Boolean>start(Js.undefined(), done -> {
             if (store == null && container.locked()) {

@@ -170,6 +170,9 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         Sent own = sent == null ? null : sent.pollFirst();
         if (own == null || repeating == null) {
             apply(contents, context, null);
+            if (pending > 0 && quarantine == null) {
+                container.submissions.returns.received(this);
+            }
         } else {
             repeating.sentAs(own.edit().operation(), contents);
             container.submissions.acknowledge(own.edit(), own.batch(), context);

@@ -171,6 +171,7 @@ final class Connection {
         container.deltas.stop();
         container.summarizer.lost(failure);
         container.parts.blobs.closed(failure);
+        container.submissions.returns.end();
         container.stores.close("the container was closed: " + failure.message());
         deferrals.update();
         container.events.tell(new ContainerEvent.Closed(failure));
@@ -535,6 +536,7 @@ final class Connection {
             if (attempt == this) {
                 container.events.tell(new ContainerEvent.ConnectionChanged(state, clientId, "caught up"));
             }
+            container.submissions.returns.endIfDecided();
             if (resubmits) {
                 // This client's join keeps the minimum sequence number at its own. Send a noop for the messages
                 // processed since.

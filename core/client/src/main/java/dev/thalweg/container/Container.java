@@ -373,6 +373,19 @@ public final class Container {
         return connection.deferrals.listeners.add(listener);
     }
 
+    /**
+     * Sets the listener for work that the service has rejected, or whose place another user has deleted. It is called once
+     * for all edits that were pending together, when the service has decided on them, and also serves the containers that
+     * replace this one. With a store on the device, it also receives the earlier work that was not dismissed.
+     */
+    public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
+        if (store == null) {
+            submissions.returns.keeper = new UnstoredReturns(this, listener);
+        } else {
+            store.onReturnedWork(listener);
+        }
+    }
+
     /** Returns the order of this container's batches. Internal. */
     public BatchOrder batchOrder() {
         return submissions;

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the application the edits of a {@link StoredContainer} that cannot be sent, and the documents that contained
- * them. They stay in the copy until every listener has reported success.
+ * them. They stay in the copy until every listener has reported success. Returned work stays until it is dismissed.
  */
 final class Handover {
     private static final int FORBIDDEN = 403;
@@ -20,6 +21,9 @@ final class Handover {
     private final StoredCopy copy;
     private @Nullable BiConsumer<UnsentEdit, Outcome<Boolean>> editListener;
     private @Nullable BiConsumer<UnsentWork<Container>, Outcome<Boolean>> workListener;
+    private @Nullable Listener<? super ReturnedWork<Container>> returnedListener;
+    /* The returned work that the present listener has received. */
+    private final List<StoredCopy> offered = new ArrayList<>();
     private boolean delivering;
     /* Whether a listener has failed. The rest is delivered at the next opening, or when a listener is set. */
     private boolean suspended;
@@ -40,7 +44,24 @@ final class Handover {
     void onWork(BiConsumer<UnsentWork<Container>, Outcome<Boolean>> listener) {
         workListener = listener;
         suspended = false;
+        if (returnedListener == null) {
+            listenForReturned();
+        }
         deliver();
+    }
+
+    void onReturned(Listener<? super ReturnedWork<Container>> listener) {
+        returnedListener = listener;
+        listenForReturned();
+        deliverReturned();
+    }
+
+    private void listenForReturned() {
+        offered.clear();
+        copy.listening = true;
+        if (!copy.returned.isEmpty() && !owner.isReleased()) {
+            owner.writer.changed(true);
+        }
     }
 
     /** Notes why the container was closed. Only a deleted document and withdrawn access make its edits unsendable. */
@@ -60,6 +81,7 @@ final class Handover {
 
     /** Calls the listeners if there is something for them. */
     void deliver() {
+        deliverReturned();
         if (delivering) {
             return;
         }
@@ -97,6 +119,34 @@ final class Handover {
                 })), done)));
     }
 
+    private void deliverReturned() {
+        boolean listening = returnedListener != null || workListener != null;
+        for (StoredCopy state : copy.returned) {
+            if (listening && !offered.contains(state) && !owner.container().submissions.returns.isOpen(state)) {
+                offered.add(state);
+                offer(new ReturnedWork<>(document(state), state.unsent, () -> dismiss(state)));
+            }
+        }
+    }
+
+    private void offer(ReturnedWork<Container> work) {
+        Listener<? super ReturnedWork<Container>> listener = returnedListener;
+        if (listener != null) {
+            call((same, unused) -> listener.on(same), work, Outcome.ignored());
+        } else {
+            call(workListener, new UnsentWork<>(work.document(), work.edits()),
+                    Outcome.then(Outcome.ignored(), received -> work.dismiss()));
+        }
+    }
+
+    private void dismiss(StoredCopy state) {
+        if (copy.returned.contains(state) && !owner.isReleased()) {
+            offered.remove(state);
+            copy.removeReturned(state);
+            owner.writer.changed(true);
+        }
+    }
+
     private void giveUp(String reason) {
         StoredBlobs.giveUp(copy);
         if (copy.batches.isEmpty()) {
@@ -125,13 +175,7 @@ final class Handover {
     /* Returns a closed container with the state of a copy. If that is damaged, the current one is all there is. */
     private Container document(StoredCopy state) {
         Replay replay = state.base == null ? null : owner.opening.replay(state.upTo(state.end()));
-        if (replay == null) {
-            return owner.container();
-        }
-        Container container = replay.result().container;
-        StoredBlobs.makeReadable(container, copy.unsent);
-        container.dispose();
-        return container;
+        return Returns.document(replay, owner.container(), copy.unsent);
     }
 
     private <T> void call(@Nullable BiConsumer<T, Outcome<Boolean>> listener, T value, Outcome<Boolean> outcome) {

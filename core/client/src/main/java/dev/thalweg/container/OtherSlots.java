@@ -30,6 +30,7 @@ final class OtherSlots {
                 other.release();
                 return;
             }
+            other.copy.listening |= main.copy.listening;
             Replay replay = other.copy.batches.isEmpty() ? null : opening.replay(other.copy);
             if (replay == null) {
                 takeOver(other, other.copy);

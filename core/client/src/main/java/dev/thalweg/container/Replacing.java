@@ -37,6 +37,7 @@ final class Replacing implements PendingOp.Owner {
     private final List<UnsentEdit> unsent = new ArrayList<>();
     /* The operations of `unsent`. They remain pending in the previous container, so that it never counts as saved. */
     private final List<PendingOp> refused = new ArrayList<>();
+    private final List<UnsentEdit> rejected = new ArrayList<>();
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
     private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
@@ -69,7 +70,10 @@ final class Replacing implements PendingOp.Owner {
                             PartAdditions.follow(container);
                         }
                         events = container.subscribe(event -> on(container, event));
-                        forwarding = container.onRejectedEdit(edit -> previous.submissions.reject(edit, 0));
+                        forwarding = container.onRejectedEdit(edit -> {
+                            rejected.addAll(edit.edits());
+                            previous.submissions.reject(edit, 0);
+                        });
                         advance();
                     }
 
@@ -154,6 +158,7 @@ final class Replacing implements PendingOp.Owner {
         if (previous.store != null) {
             unsent.addAll(previous.submissions.refused);
         }
+        previous.submissions.returns.replaced(container, rejected);
         previous.submissions.stored(refused);
         try {
             listener.on(new Replacement(container, unsent));

@@ -47,6 +47,7 @@ final class Replay {
     StoredBatches result() {
         current.container.history.doubt();
         current.copy = copy;
+        copy.firstUnprocessed = Integer.MAX_VALUE;
         return current;
     }
 
@@ -63,9 +64,9 @@ final class Replay {
             // Ids would become final with values that the service does not give them.
             applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
             OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
-            other.messages.add(new SequencedMessage("stored", other.end() + 1,
+            other.addUnprocessed(List.of(new SequencedMessage("stored", other.end() + 1,
                     current.container.minimumSequenceNumber(), other.end() + 1 - end, end, message.type(),
-                    message.contents(), message.metadata(), null, null, 0));
+                    message.contents(), message.metadata(), null, null, 0)));
         }
         theirs.advance(other.end());
         // If both copies have a batch, what it withholds is still pending in this one.
@@ -93,6 +94,7 @@ final class Replay {
         }
         Container container = Loader.read(services, schema, base);
         StoredBatches batches = new StoredBatches(container);
+        container.submissions.returns.keeper = new StoredReturns(batches, copy);
         container.begin(services.service().open(documentId), SummaryBase.of(base),
                 SummaryBase.protocol(base).minimumSequenceNumber(), List.of(), null);
         // The service's next summary cannot refer to this one.

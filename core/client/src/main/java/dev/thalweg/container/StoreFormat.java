@@ -16,7 +16,6 @@ import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of the records of a {@link StoreSlot}, as described in {@code docs/specifications/storage.md}. */
@@ -120,20 +119,32 @@ final class StoreFormat {
             }
             copy.replaceUnsent(unsent);
             copy.forget(copy.kept);
-            for (JsonValue lengths : json.has("kept") ? json.array("kept").values() : List.<JsonValue>of()) {
-                StoredCopy state = new StoredCopy();
-                StoreFormat format = new StoreFormat(state);
-                for (JsonValue length : JsonCasts.array(lengths, "kept").values()) {
-                    int from = position;
-                    position += JsonCasts.integer(length, "length", 0, texts.length() - position);
-                    format.read(texts.substring(from, position));
-                }
-                copy.keep(state);
+            states(json, "kept").forEach(copy::keep);
+            // An earlier release, which does not know this member, cannot have dismissed anything.
+            if (json.has("returned")) {
+                copy.returned = states(json, "returned");
+                copy.returned.removeIf(state -> state.unsent.isEmpty());
             }
         }
         copy.clientId = json.string("clientId");
         copy.readOnly = json.optionalBool("readOnly", false);
+        copy.listening |= json.optionalBool("listening", false);
         copy.scopes = json.has("scopes") ? json.array("scopes").strings() : List.of();
+    }
+
+    private List<StoredCopy> states(JsonObject json, String name) throws ProtocolException {
+        List<StoredCopy> states = new ArrayList<>();
+        for (JsonValue lengths : json.has(name) ? json.array(name).values() : List.<JsonValue>of()) {
+            StoredCopy state = new StoredCopy();
+            StoreFormat format = new StoreFormat(state);
+            for (JsonValue length : JsonCasts.array(lengths, name).values()) {
+                int from = position;
+                position += JsonCasts.integer(length, "length", 0, texts.length() - position);
+                format.read(texts.substring(from, position));
+            }
+            states.add(state);
+        }
+        return states;
     }
 
     private StoredBatch withoutState(StoredBatch batch) {
@@ -207,6 +218,9 @@ final class StoreFormat {
         if (!copy.scopes.isEmpty()) {
             writer.name("scopes").value(JsonArray.ofStrings(copy.scopes));
         }
+        if (copy.listening) {
+            writer.name("listening").bool(true);
+        }
         writer.name("reset").bool(batches < 0).name("batches").beginArray();
         for (int i = Math.max(0, batches); i < copy.batches.size(); i++) {
             copy.batches.get(i).write(writer);
@@ -219,20 +233,28 @@ final class StoreFormat {
                         .name("reason").string(edit.reason()).endObject();
             }
             writer.endArray();
-            writeKept(copy.kept, writer, texts);
+            writeStates(copy.kept, writer.name("kept"), texts);
+            writeStates(copy.returned, writer.name("returned"), texts);
         }
         return writer.endObject().toString() + texts;
     }
 
     /* Each state is a summary record and a record of changes, which follow the JSON like the texts of a summary. */
-    private static void writeKept(List<StoredCopy> states, JsonWriter writer, StringBuilder texts) {
-        writer.name("kept").beginArray();
+    private static void writeStates(List<StoredCopy> states, JsonWriter writer, StringBuilder texts) {
+        writer.beginArray();
         for (StoredCopy state : states) {
-            String summary = summaryText(1, Objects.requireNonNull(state.base), state.atStart);
-            String changes = changesText(2, state, 0, -1, false);
-            if (texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
+            boolean returned = !state.unsent.isEmpty();
+            String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
+            String changes = changesText(2, state, 0, -1, returned);
+            if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
                 writer.beginArray().number(summary.length()).number(changes.length()).endArray();
                 texts.append(summary).append(changes);
+            } else if (returned) {
+                StoredCopy edits = new StoredCopy();
+                edits.unsent = state.unsent;
+                changes = changesText(1, edits, 0, -1, true);
+                writer.beginArray().number(changes.length()).endArray();
+                texts.append(changes);
             }
         }
         writer.endArray();

@@ -42,6 +42,9 @@ interface StoreHooks {
     /** Adds a blob to the document, also without a connection. */
     void uploadBlob(byte[] bytes, Outcome<Handle> outcome);
 
+    /** See {@link Container#onReturnedWork}. */
+    void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
+
     /** Sets the application's listener for the container that replaces this one. */
     void onReplacement(Listener<? super Replacement> listener);
 }

@@ -42,6 +42,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         void failed(Failure failure);
 
         void onReplacement(Listener<? super Replacement> listener);
+
+        void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
     }
 
     final Container container;
@@ -145,7 +147,14 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         }
     }
 
-    private void changed(boolean urgent) {
+    @Override
+    public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
+        if (owner != null) {
+            owner.onReturnedWork(listener);
+        }
+    }
+
+    void changed(boolean urgent) {
         if (owner != null) {
             owner.changed(urgent);
         }

@@ -131,6 +131,7 @@ public final class StoredContainer {
     /**
      * Sets a listener that receives the same edits together with the document that contained them. Both are deleted
      * from the store when it has reported success, and so has the listener of {@link #onUnsentEdit} if there is one.
+     * It also receives the work for {@link Container#onReturnedWork} if that has no listener.
      */
     public void onUnsentWork(BiConsumer<UnsentWork<Container>, Outcome<Boolean>> listener) {
         handover.onWork(listener);
@@ -224,6 +225,7 @@ public final class StoredContainer {
         Container container = container();
         batches.copy = copy;
         batches.owner = hooks;
+        container.submissions.returns.keeper = new StoredReturns(batches, copy);
         container.parts.blobs.cache = blobs;
         if (loaded) {
             copy.messages.clear();
@@ -268,6 +270,7 @@ public final class StoredContainer {
     }
 
     private void continueIn(StoredBatches next, boolean loaded) {
+        container().submissions.returns.end();
         batches.owner = null;
         batches.copy = new StoredCopy();
         batches = next;
@@ -320,7 +323,7 @@ public final class StoredContainer {
             SequencedMessage own = copy.message(at);
             if (own != null && !page.isEmpty() && page.get(0).sequenceNumber() == at
                     && History.same(own, page.get(0))) {
-                copy.messages.addAll(Outbox.part(page, 1, page.size()));
+                copy.addUnprocessed(Outbox.part(page, 1, page.size()));
             }
             rebuild(previous, true, "the document was loaded again");
         };
@@ -455,13 +458,18 @@ public final class StoredContainer {
         }
 
         @Override
+        public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
+            handover.onReturned(listener);
+        }
+
+        @Override
         public String key() {
             return writer.slot().stream;
         }
 
         @Override
         public boolean isDirty() {
-            return container().dirty() || !copy.unsent.isEmpty();
+            return container().dirty() || !copy.unsent.isEmpty() || copy.awaitsDismissal();
         }
 
         @Override

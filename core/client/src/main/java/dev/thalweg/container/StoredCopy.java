@@ -36,8 +36,17 @@ final class StoredCopy {
     List<UnsentEdit> unsent = List.of();
     /** Earlier states that show unsent or withheld edits, oldest first, until the application has received them. */
     List<StoredCopy> kept = List.of();
-    /** Counts the changes of both lists. */
+    /**
+     * Earlier states whose {@link #unsent} edits were rejected or have arrived in a deleted place, oldest first, until the
+     * application has dismissed them. The list is replaced for each change.
+     */
+    List<StoredCopy> returned = List.of();
+    /** Counts the changes of these three lists. */
     int unsentReplacements;
+    /** Whether the application has ever had a listener for the returned work. */
+    boolean listening;
+    /** The first of the messages that were added without being processed with these batches. Not stored. */
+    int firstUnprocessed = Integer.MAX_VALUE;
 
     /** The id of the last connection on which batches were sent, or an empty string. */
     String clientId = "";
@@ -61,7 +70,30 @@ final class StoredCopy {
 
     /** Returns whether there are edits that the service may lack. */
     boolean hasEdits() {
-        return !batches.isEmpty() || !unsent.isEmpty();
+        return !batches.isEmpty() || !unsent.isEmpty() || awaitsDismissal();
+    }
+
+    /** Returns whether there is returned work. It does not count if the application has no means to dismiss it. */
+    boolean awaitsDismissal() {
+        return listening && !returned.isEmpty();
+    }
+
+    void addReturned(StoredCopy state) {
+        returned = new ArrayList<>(returned);
+        returned.add(state);
+        unsentReplacements++;
+    }
+
+    void removeReturned(StoredCopy state) {
+        returned = new ArrayList<>(returned);
+        returned.remove(state);
+        unsentReplacements++;
+    }
+
+    /** Adds messages that the container of this copy has not processed. */
+    void addUnprocessed(List<SequencedMessage> more) {
+        firstUnprocessed = Math.min(firstUnprocessed, end() + 1);
+        messages.addAll(more);
     }
 
     /** Replaces the summary, and removes the messages that it covers. */
@@ -104,6 +136,12 @@ final class StoredCopy {
     void addUnsentOf(StoredCopy other) {
         addUnsent(other.unsent);
         other.kept.forEach(this::keep);
+        addReturnedOf(other);
+    }
+
+    void addReturnedOf(StoredCopy other) {
+        other.returned.forEach(this::addReturned);
+        listening |= other.listening;
     }
 
     /** Removes unsent edits, which must be given in their order. Returns whether there was one. */
@@ -172,6 +210,7 @@ final class StoredCopy {
         replaceBatches(new ArrayList<>());
         replaceUnsent(List.of());
         forget(kept);
+        returned = List.of();
     }
 
     /** Adds the later messages of another copy. Returns false if it lacks some, or has another history. */
@@ -182,7 +221,7 @@ final class StoredCopy {
                 : base != null && newer.base != null && end() == start && newer.start == start
                         && base.handle().equals(newer.base.handle()) && Objects.equals(metadata(), newer.metadata());
         if (same) {
-            messages.addAll(Outbox.part(newer.messages, end() - newer.start, newer.messages.size()));
+            addUnprocessed(Outbox.part(newer.messages, end() - newer.start, newer.messages.size()));
         }
         return same;
     }

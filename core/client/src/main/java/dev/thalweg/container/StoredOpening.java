@@ -254,6 +254,7 @@ final class StoredOpening {
             copy.messages.addAll(newest.messages);
             copy.readOnly = newest.readOnly;
             copy.scopes = newest.scopes;
+            copy.listening = newest.listening;
         }
         return copy;
     }
@@ -282,6 +283,7 @@ final class StoredOpening {
         try {
             replay.merge(other);
             other.kept.forEach(copy::keep);
+            copy.addReturnedOf(other);
             if (other.leftOut() > leftOut) {
                 copy.keep(before);
             }

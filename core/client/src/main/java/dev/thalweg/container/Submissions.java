@@ -41,6 +41,7 @@ final class Submissions implements BatchOrder {
     final PendingState pending = new PendingState();
     final SendWindow window = new SendWindow(pending);
     final RejectedTyping typing = new RejectedTyping();
+    final Returns returns;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -60,6 +61,7 @@ final class Submissions implements BatchOrder {
 
     Submissions(Container container) {
         this.container = container;
+        returns = new Returns(container);
         outbox = new Outbox(container.services.timers(), this);
         limit(container.services.options().maxMessageSize());
     }
@@ -307,9 +309,14 @@ final class Submissions implements BatchOrder {
         withheld = false;
         if (container.store != null) {
             container.store.resubmit();
-            notifyIfSaved();
-            return;
+        } else {
+            transmitAll(rebase());
         }
+        notifyIfSaved();
+    }
+
+    /** Removes the pending batches, none of which may be on its way, and returns them for the present state. */
+    List<PendingBatch> rebase() {
         List<PendingBatch> batches = new ArrayList<>();
         for (PendingBatch old : takeSeparately()) {
             // The batch is sent even if it is empty now. It keeps its id: if the previous connection is still sequencing
@@ -320,8 +327,8 @@ final class Submissions implements BatchOrder {
                 }
             }), old.batchId));
         }
-        transmitAll(batches);
-        notifyIfSaved();
+        batches.forEach(batch -> batch.reference = reference());
+        return batches;
     }
 
     /** Removes the pending batches, and returns them with ids, and as they were before they were joined and sent. */
@@ -476,6 +483,7 @@ final class Submissions implements BatchOrder {
     }
 
     void notifyIfSaved() {
+        returns.endIfDecided();
         if (dirty && !acknowledging && count() == 0) {
             dirty = false;
             window.open();

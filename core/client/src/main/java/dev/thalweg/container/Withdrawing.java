@@ -71,18 +71,26 @@ final class Withdrawing {
 
     private void withdraw(@Nullable Rejection rejection, int count) {
         String reason = rejection == null ? null : rejection.reason();
+        if (reason != null) {
+            submissions.returns.rejecting();
+        }
         submissions.pending.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit) {
                 channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
             }
         });
         List<PendingBatch> batches = submissions.takeSeparately();
+        int newest = 0;
         for (int i = 0; i < batches.size(); i++) {
             PendingBatch batch = batches.get(i);
             List<Integer> indexes = indexes(batch);
             if (reason == null || i < count || !keep(batch, indexes)) {
                 remove(batch, indexes, i < count && reason != null ? reason : NEEDS);
+                newest = Math.max(newest, batch.number);
             }
+        }
+        if (reason != null) {
+            submissions.returns.rejected(edits, newest);
         }
         channels.values().forEach(channel -> {
             if (channel.withdrawal != null) {

@@ -47,7 +47,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Clients with and without stores edit all data structures, online and offline, under a rule that rejects random edits.
- * No rejected edit gets into the log, every other one arrives once or is reported, and all clients converge.
+ * No rejected edit gets into the log, every other one arrives once or is reported, authors get back what was withdrawn,
+ * and all clients converge.
  */
 class RejectionRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.rejection.cases", 5);
@@ -124,6 +125,8 @@ class RejectionRandomTest {
         private final List<Edit> edits = new ArrayList<>();
         private final Set<String> forbidden = new HashSet<>();
         private final List<UnsentEdit> unsent = new ArrayList<>();
+        private final List<ReturnedWork<Container>> returned = new ArrayList<>();
+        private final Set<Program> listening = new HashSet<>();
         private final Map<Container, UndoRedoStackManager> managers = new HashMap<>();
         /* The text of each container according to its events. */
         private final Map<Container, StringBuilder> mirrors = new HashMap<>();
@@ -149,6 +152,7 @@ class RejectionRandomTest {
             programs.add(device.open(true));
             peers.add(rig.join());
             peers.add(rig.join());
+            peers.forEach(peer -> peer.container.onReturnedWork(returned::add));
             get(peers.get(0).container, SharedTree.TYPE).initialize(LISTS, new TreeContent.Elements("list", List.of()));
             rig.service.advance(1_000);
             front.forbidden = text -> mode != Mode.RULE && forbidden.stream().anyMatch(text::contains)
@@ -165,11 +169,13 @@ class RejectionRandomTest {
 
         int go() {
             for (int i = 0; i < STEPS; i++) {
+                programs.forEach(this::listen);
                 act();
             }
             programs.forEach(Program::kill);
             Program last = device.open(true);
             programs.add(last);
+            listen(last);
             last.opened.get().onUnsentEdit((edit, received) -> {
                 unsent.add(edit);
                 received.succeeded(true);
@@ -202,6 +208,12 @@ class RejectionRandomTest {
                 count(result, rejected.toString());
             }
             return rejected.size();
+        }
+
+        private void listen(Program program) {
+            if (!program.killed && program.opened.isDone() && listening.add(program)) {
+                program.container().onReturnedWork(returned::add);
+            }
         }
 
         private static void assertHealthy(List<ContainerEvent> events) {
@@ -239,6 +251,10 @@ class RejectionRandomTest {
                 // A pact's signature names the key of an edit that was sequenced.
                 boolean handed = edit.kind.hasResult() && unsent.toString().contains(edit.mark);
                 boolean reported = rejected.contains(edit.mark);
+                if (reported && edit.stored && !edit.kind.hasResult()) {
+                    assertThat(returned).as(name + " was returned")
+                            .anyMatch(work -> edit.kind.count().applyAsInt(work.document(), edit.mark) > 0);
+                }
                 if (forbidden.contains(edit.mark)) {
                     assertThat(count).as(name).isZero();
                     assertThat(reported || handed || !edit.stored).as(name + " was reported").isTrue();

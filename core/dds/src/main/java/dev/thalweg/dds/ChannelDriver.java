@@ -1,5 +1,6 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -109,6 +110,13 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */
     static @Nullable PositionalKernel positional(@Nullable SharedObject<?, ?> object) {
         return object != null && object.kernel() instanceof PositionalKernel kernel ? kernel : null;
+    }
+
+    /** Returns the means to find a DDS's pending operations in deleted places, or null if it has no places. Internal. */
+    static @Nullable DeletingKernel deleting(@Nullable SharedObject<?, ?> object) {
+        Kernel<?, ?> kernel = object == null ? null : object.kernel();
+        return kernel instanceof DeletingKernel.Source source ? source.deletions()
+                : kernel instanceof DeletingKernel deleting ? deleting : null;
     }
 
     /**

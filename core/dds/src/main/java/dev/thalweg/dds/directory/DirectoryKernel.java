@@ -1,5 +1,6 @@
 package dev.thalweg.dds.directory;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.OperationContext;
@@ -14,6 +15,7 @@ import dev.thalweg.dds.directory.DirectoryOperation.CreateSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.Delete;
 import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.Set;
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a directory tree. */
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * directories they only looked up. Both can make replicas diverge; docs/decisions describes the cases. Here, the
  * identity of the object only determines where an operation stops being pending.
  */
-final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent> {
+final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent>, DeletingKernel {
     /** A pending operation and the directory in which it was submitted. */
     record Pending(DirectoryOperation operation, DirectoryNode node) {}
 
@@ -46,6 +50,9 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
     private List<DirectoryEvent> unreported = new ArrayList<>();
     private @Nullable SharedDirectory channel;
     private @Nullable DirectoryNode prepared;
+    /* The latest message in which another client has deleted visible directories, and these. */
+    private int deletedAt = -1;
+    private final List<DirectoryNode> deletedNodes = new ArrayList<>(0);
 
     DirectoryNode root() {
         return root;
@@ -149,6 +156,9 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
                 if (target != null) {
                     target.takeFirst(delete.name());
                 }
+                if (node != null && !own) {
+                    noteDeletion(node.children.get(delete.name()), context.sequenceNumber());
+                }
                 yield node == null ? List.of() : delete(node, delete.name(), own);
             }
         };
@@ -201,6 +211,36 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
     @Override
     public Withdrawal<DirectoryOperation, DirectoryEvent> withdrawal() {
         return new DirectoryWithdrawal(this);
+    }
+
+    private void noteDeletion(@Nullable DirectoryNode node, int sequenceNumber) {
+        if (deletedAt != sequenceNumber) {
+            deletedNodes.clear();
+        }
+        if (node != null && !pending.isEmpty() && node.reachable()) {
+            deletedAt = sequenceNumber;
+            deletedNodes.add(node);
+        }
+    }
+
+    @Override
+    public boolean hasDeleted(int sequenceNumber) {
+        return deletedAt == sequenceNumber;
+    }
+
+    @Override
+    public void findDeleted(int sequenceNumber, List<ChannelOperation> operations,
+            BiConsumer<ChannelOperation, BooleanSupplier> found) {
+        for (Pending each : new ArrayList<>(pending)) {
+            DirectoryNode above = each.node;
+            while (above != null && !deletedNodes.contains(above)) {
+                above = above.parent;
+            }
+            if (above != null && (each.operation instanceof Set || each.operation instanceof CreateSubDirectory)) {
+                found.accept(each.operation, each.node::inDeletedTree);
+            }
+        }
+        deletedNodes.clear();
     }
 
     /** Returns and removes the events that occurred while operations were resubmitted. */

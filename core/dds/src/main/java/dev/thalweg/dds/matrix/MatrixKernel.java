@@ -1,10 +1,12 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Undoable;
@@ -14,6 +16,7 @@ import dev.thalweg.dds.sequence.internal.OrderedEvents;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.dds.sequence.internal.View;
 import dev.thalweg.json.JsonArray;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,12 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a matrix. Rows and columns are two sequences whose lines have an identity, and a cell belongs to
  * a pair of lines. A write is read in the view of its sender, so it finds its cell wherever that has moved.
  */
-final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, PositionalKernel, Describer.Source {
+final class MatrixKernel
+        implements
+        Kernel<MatrixOperation, MatrixEvent>,
+        PositionalKernel,
+        DeletingKernel,
+        Describer.Source {
     /** The value of {@link #switchedAt} while the last writer wins. */
     static final int NEVER = -1;
 
@@ -62,6 +71,8 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
     private boolean local;
     /* Whether writes are sent again although a later pending edit removes their line. Fluid's clients omit them. */
     private boolean stored;
+    /* The sequence number of the last removal of another client. */
+    private int removedAt = NEVER;
 
     MatrixKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -194,6 +205,7 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
                     operation.revertible.add(axis, tracked);
                 }
                 axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), tracked);
+                removedAt = edit instanceof SequenceEdit.Remove ? context.sequenceNumber() : removedAt;
             }
         } else if (write != null) {
             written(write.row, write.column, operation, context);
@@ -297,6 +309,30 @@ final class MatrixKernel implements Kernel<MatrixOperation, MatrixEvent>, Positi
     @Override
     public Withdrawal<MatrixOperation, MatrixEvent> withdrawal() {
         return new MatrixWithdrawal(this);
+    }
+
+    @Override
+    public boolean hasDeleted(int sequenceNumber) {
+        return removedAt == sequenceNumber;
+    }
+
+    @Override
+    public void findDeleted(int sequenceNumber, List<ChannelOperation> pending,
+            BiConsumer<ChannelOperation, BooleanSupplier> found) {
+        for (ChannelOperation operation : pending) {
+            Write write = ((MatrixOperation) operation).write;
+            // The view in which it was made ignores this client's later removals.
+            if (write != null && write.value != null && !write.deleted
+                    && (isRemoved(write.row, write.afterRows) || isRemoved(write.column, write.afterColumns))) {
+                write.deleted = true;
+                // An undo of the removal inserts other lines.
+                found.accept(operation, () -> true);
+            }
+        }
+    }
+
+    private static boolean isRemoved(Line line, @Nullable Stamp after) {
+        return line.lines.axis.sequence.positions().position(line.lines, line.index, View.after(after)) < 0;
     }
 
     /* Returns the value that is shown afterwards. */

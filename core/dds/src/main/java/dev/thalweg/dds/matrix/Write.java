@@ -20,6 +20,8 @@ final class Write {
     boolean lost;
     /** Whether no operation has it, because its row or column is removed. */
     boolean unsent;
+    /** Whether it has been found that another client has removed its row or column. */
+    boolean deleted;
     /** The neighbours among the writes to its cell. */
     @Nullable
     Write older;

@@ -7,6 +7,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.FinalSpace;
@@ -39,7 +40,12 @@ import org.jspecify.annotations.Nullable;
  * {@link Forest} applies that to whatever state there is. An own edit is encoded and then read like anybody's, so this
  * client shows what the others will see.
  */
-public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, RepeatingKernel, Describer.Source {
+public final class TreeKernel
+        implements
+        Kernel<ChannelOperation, TreeEvent>,
+        RepeatingKernel,
+        Describer.Source,
+        DeletingKernel.Source {
     /** What the kernel needs of its channel. */
     public interface Host {
         /** Returns whether other clients can see the channel. */
@@ -430,6 +436,18 @@ public final class TreeKernel implements Kernel<ChannelOperation, TreeEvent>, Re
         }
         settled = false;
         return new TreeSummary(timeline).write(retention);
+    }
+
+    /** Returns a summary without commits of what this client shows at a reference sequence number. */
+    SummaryNode.Tree summarizeView(int reference) {
+        settled = false;
+        timeline.showOwn(reference);
+        return new TreeSummary(timeline).writeView();
+    }
+
+    @Override
+    public DeletingKernel deletions() {
+        return new Removals(this, timeline);
     }
 
     @Override

@@ -62,6 +62,16 @@ final class TreeSummary {
         timeline.trim();
         JsonValue history = history();
         timeline.showTrunk(timeline.end());
+        return write(history, retention.usedByTrunk());
+    }
+
+    /** Writes the present view of the forest, without commits and removed nodes. */
+    SummaryNode.Tree writeView() {
+        return write(JsonObject.builder().put("trunk", JsonArray.of()).put("branches", JsonArray.of())
+                .put("version", version).build(), List.of());
+    }
+
+    private SummaryNode.Tree write(JsonValue history, Iterable<Revision> used) {
         BatchWriter batch = new BatchWriter();
         List<String> keys = new ArrayList<>();
         if (forest.root.node != null) {
@@ -70,7 +80,7 @@ final class TreeSummary {
         }
         List<JsonValue> names = new ArrayList<>();
         int count = 0;
-        for (Revision revision : retention.usedByTrunk()) {
+        for (Revision revision : used) {
             List<JsonValue> ids = new ArrayList<>();
             for (Name name : revision.names()) {
                 if (name.tree != null) {

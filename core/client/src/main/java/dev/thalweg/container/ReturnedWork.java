@@ -1,0 +1,52 @@
+package dev.thalweg.container;
+
+import java.util.List;
+
+/**
+ * Work that is missing in a document, because the service has rejected it or another user has deleted its place.
+ *
+ * @param <T> the type of the document
+ */
+public final class ReturnedWork<T> {
+    private final T document;
+    private final List<UnsentEdit> edits;
+    private final Runnable dismiss;
+
+    /**
+     * Creates the work, for example in a test of a listener.
+     *
+     * @param dismiss is run by {@link #dismiss}
+     * @throws IllegalArgumentException if there are no edits
+     */
+    public ReturnedWork(T document, List<UnsentEdit> edits, Runnable dismiss) {
+        if (edits.isEmpty()) {
+            throw new IllegalArgumentException("edits must not be empty");
+        }
+        this.document = document;
+        this.edits = List.copyOf(edits);
+        this.dismiss = dismiss;
+    }
+
+    /** Returns the document as the user last saw it with the work. It can be read but not edited. */
+    public T document() {
+        return document;
+    }
+
+    /** Returns the operations that had no effect, oldest first, each with its reason. */
+    public List<UnsentEdit> edits() {
+        return edits;
+    }
+
+    /** Returns the reason for the first edit, such as the text of a rule. */
+    public String reason() {
+        return edits.get(0).reason();
+    }
+
+    /**
+     * Deletes the work from the store on the device. Until then, each opening of the document returns it again. Does
+     * nothing without a store, or after the document was closed.
+     */
+    public void dismiss() {
+        dismiss.run();
+    }
+}

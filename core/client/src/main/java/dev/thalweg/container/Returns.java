@@ -1,0 +1,205 @@
+package dev.thalweg.container;
+
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.internal.DeletingKernel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the edits that are rejected or arrive in a deleted place, and the state of the document that showed them. */
+/*
+ * A run begins with the first such edit, and ends when none of the batches that were pending then is pending any more.
+ * One state shows all its edits. That state is a StoredCopy, whose unsent edits are those of the run.
+ */
+final class Returns {
+    static final String DELETED = "Another user has deleted the place of this edit";
+
+    /** Copies states and takes care of them. A container has one if it has a store or a listener. */
+    interface Keeper {
+        /** Returns whether the edits that the current message makes ineffective are to be returned. */
+        boolean watches();
+
+        /**
+         * Returns a copy of the present state with the pending edits.
+         *
+         * @param deletedIn the channels in which the current message has deleted places, which the copy must still have.
+         *                  If there are none, no pending batch is on its way
+         */
+        StoredCopy capture(List<Channel> deletedIn);
+
+        /** Called when a state has its first edits. */
+        void began(StoredCopy state);
+
+        /** Called when its edits are complete. There are none if their places have been brought back. */
+        void ended(StoredCopy state);
+
+        /** Called with the container that replaces this one. */
+        void continueIn(Container next);
+    }
+
+    private static final class Run {
+        final StoredCopy state;
+        /* The number of the newest batch that the state shows. */
+        final int newest;
+        /* For each edit, whether it is still missing. Another user can undo a deletion. */
+        final List<BooleanSupplier> missing = new ArrayList<>();
+        boolean rejections;
+
+        Run(StoredCopy state, int newest) {
+            this.state = state;
+            this.newest = newest;
+            state.unsent = new ArrayList<>();
+        }
+
+        void add(UnsentEdit edit, BooleanSupplier test) {
+            state.unsent.add(edit);
+            missing.add(test);
+        }
+    }
+
+    @Nullable
+    Keeper keeper;
+    private final Container container;
+    private final List<Channel> deletedIn = new ArrayList<>();
+    private @Nullable Run run;
+    /* The state before the withdrawal that is in progress. It begins a run unless the present one shows all its edits. */
+    private @Nullable Run next;
+
+    Returns(Container container) {
+        this.container = container;
+    }
+
+    /** Returns whether more edits may be added to a state. */
+    boolean isOpen(StoredCopy state) {
+        return run != null && run.state == state;
+    }
+
+    /** Called before rejected batches are withdrawn. */
+    void rejecting() {
+        int newest = container.submissions.latest();
+        if (keeper != null && (run == null || !run.rejections || run.newest < newest)
+                && (next == null || next.newest < newest)) {
+            next = new Run(keeper.capture(List.of()), newest);
+            next.rejections = true;
+        }
+    }
+
+    /** Adds withdrawn edits, given the number of the newest of their batches. */
+    void rejected(List<UnsentEdit> edits, int number) {
+        Run later = next;
+        if (later != null && !edits.isEmpty() && (run == null || !run.rejections || run.newest < number)) {
+            end();
+            run = later;
+        }
+        Run present = run;
+        if (present != null && keeper != null && !edits.isEmpty()) {
+            boolean first = present.missing.isEmpty();
+            edits.forEach(edit -> present.add(edit, () -> true));
+            if (first) {
+                keeper.began(present.state);
+            }
+        }
+    }
+
+    /** Called when the container is replaced, with its edits that were rejected when the next one sent them. */
+    void replaced(Container replacement, List<UnsentEdit> edits) {
+        end();
+        if (!edits.isEmpty()) {
+            rejecting();
+            rejected(edits, 0);
+            end();
+        }
+        if (keeper != null) {
+            keeper.continueIn(replacement);
+        }
+    }
+
+    /** Called when another client's operation was applied to a channel with pending edits. */
+    void received(Channel channel) {
+        DeletingKernel kernel = keeper == null || !keeper.watches() ? null : ChannelDriver.deleting(channel.object());
+        if (kernel != null && !deletedIn.contains(channel) && kernel.hasDeleted(container.sequenceNumber())) {
+            deletedIn.add(channel);
+            // A later operation of the same message may put the place back.
+            container.inbound.afterMessage(this::findDeleted);
+        }
+    }
+
+    private void findDeleted() {
+        List<Channel> channels = new ArrayList<>(deletedIn);
+        deletedIn.clear();
+        for (Channel channel : channels) {
+            DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
+            List<ChannelOperation> pending = new ArrayList<>();
+            container.submissions.forEach(operation -> {
+                if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
+                    pending.add(edit.operation());
+                }
+            });
+            if (kernel != null) {
+                kernel.findDeleted(container.sequenceNumber(), pending, (operation, missing) -> deleted(
+                        new UnsentEdit(channel.path(), operation.toJson(), DELETED), missing, channels));
+            }
+        }
+    }
+
+    private void deleted(UnsentEdit edit, BooleanSupplier missing, List<Channel> channels) {
+        Keeper keeping = keeper;
+        if (keeping == null) {
+            return;
+        }
+        if (run != null && run.newest >= container.submissions.latest()) {
+            run.add(edit, missing);
+            return;
+        }
+        Run begun = new Run(keeping.capture(channels), container.submissions.latest());
+        begun.add(edit, missing);
+        end();
+        run = begun;
+        keeping.began(begun.state);
+    }
+
+    /** Ends the run if all its batches are decided, or cannot be sent. */
+    void endIfDecided() {
+        if (run != null) {
+            container.inbound.afterMessage(() -> {
+                PendingState pending = container.submissions.pending;
+                PendingBatch oldest = pending.batches.peekFirst();
+                if (run != null && (container.readOnly()
+                        || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
+                    end();
+                }
+            });
+        }
+    }
+
+    /** Ends the run, if there is one. */
+    void end() {
+        Run ended = run;
+        run = null;
+        next = null;
+        if (ended == null || keeper == null) {
+            return;
+        }
+        List<UnsentEdit> edits = new ArrayList<>();
+        for (int i = 0; i < ended.missing.size(); i++) {
+            if (ended.missing.get(i).getAsBoolean()) {
+                edits.add(ended.state.unsent.get(i));
+            }
+        }
+        ended.state.unsent = edits;
+        keeper.ended(ended.state);
+    }
+
+    /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
+    static Container document(@Nullable Replay replay, Container current, List<UnsentEdit> unsent) {
+        if (replay == null) {
+            return current;
+        }
+        Container container = replay.result().container;
+        StoredBlobs.makeReadable(container, unsent);
+        container.dispose();
+        return container;
+    }
+}

@@ -1,0 +1,40 @@
+package dev.thalweg.dds.internal;
+
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.storage.SummaryNode;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kernel of a DDS in which another client can delete the place into which a pending operation writes. All methods take
+ * the sequence number of the latest message.
+ */
+public interface DeletingKernel {
+    /** A kernel that leaves this job to another object. */
+    interface Source {
+        /** Returns that object. */
+        DeletingKernel deletions();
+    }
+
+    /** Returns whether an operation of another client in that message may have deleted a place. This is cheap. */
+    boolean hasDeleted(int sequenceNumber);
+
+    /**
+     * Finds the pending operations whose content is gone because of that message.
+     *
+     * @param pending all pending operations, oldest first
+     * @param found   receives each one, and a test that tells later whether its content is still missing
+     */
+    void findDeleted(int sequenceNumber, List<ChannelOperation> pending,
+            BiConsumer<ChannelOperation, BooleanSupplier> found);
+
+    /**
+     * Returns a summary of what this client showed before that message, with its pending operations, or null if the
+     * kernel no longer knows that.
+     */
+    default SummaryNode.@Nullable Tree summarizeViewBefore(int sequenceNumber) {
+        return null;
+    }
+}
