@@ -1,14 +1,13 @@
-// Rejections and restores, as synced() and undo() see them. Prints the name of each part that works.
-// usage: node decisions.mjs MODULE, where MODULE has strings
+// Which edits a rejection takes, and which call of synced() reports it. Prints the name of each part that works.
+// usage: node decisions.mjs MODULE
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const { SharedMap, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
+const { SharedMap, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
 const schema = { initialObjects: { log: SharedMap, seal: SharedMap } };
 const service = ThalwegClient.inMemory();
-const keeper = service.client("Ines");
-const hers = await keeper.open("lighthouse", schema, { undoAll: true });
+const hers = await service.client("Ines").open("lighthouse", schema);
 const his = await service.client("Omar", { scopes: ["doc:read", "part:write:log"] }).open("lighthouse", schema);
 const { log, seal } = his.initialObjects;
 console.warn = () => {};
@@ -44,23 +43,4 @@ await service.settled();
 assert.deepEqual(hers.initialObjects.log.keys(), ["dusk", "dawn"]);
 await his.synced();
 console.log("turns");
-
-// Her page has not used this string when she restores the document.
-const entry = his.create(SharedString);
-log.set("entry", entry.handle);
-entry.insertText(0, "Fog");
-await service.settled();
-const point = his.sequenceNumber;
-his.edit(() => {
-    entry.insertText(3, " has lifted");
-    log.delete("dusk");
-});
-await service.settled();
-await keeper.restore("lighthouse", point);
-await service.settled();
-assert.deepEqual([entry.getText(), log.has("dusk")], ["Fog", true]);
-assert.equal(hers.undo(), true);
-await service.settled();
-assert.deepEqual([entry.getText(), log.has("dusk")], ["Fog has lifted", false]);
-console.log("restore");
 service.close();

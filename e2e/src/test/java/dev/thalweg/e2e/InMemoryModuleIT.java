@@ -24,8 +24,8 @@ class InMemoryModuleIT {
     }
 
     @Test
-    void rejectionsAndRestores() throws Exception {
+    void rejections() throws Exception {
         assertThat(ProcessCommand.of("node", "e2e/module/decisions.mjs", "web/target/module/thalweg-full.js")
-                .folder(ROOT).run().lines()).containsExactly("synced", "turns", "restore");
+                .folder(ROOT).run().lines()).containsExactly("synced", "turns");
     }
 }

@@ -1,0 +1,48 @@
+// Undoes a restore that has changed a string behind a handle. Prints the name of each part that works.
+// usage: node undo-restore.mjs MODULE URL PROJECT, where PROJECT has the package ws
+import assert from "node:assert/strict";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+
+const [module, url, project] = process.argv.slice(2);
+const { InsecureTokenProvider, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(module)));
+const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
+const id = `lighthouse-${Date.now()}`;
+const [ines, omar] = ["Ines", "Omar"].map((name) =>
+    new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", name), webSocket }));
+const hers = await ines.open(id, undefined, { undoAll: true });
+await hers.connected();
+const his = await omar.open(id, undefined, { undoAll: true });
+const log = his.initialObjects.root;
+
+async function receive(document, sequenceNumber) {
+    while (document.sequenceNumber < sequenceNumber) await new Promise((next) => setTimeout(next, 10));
+}
+
+// Her program never resolves the handle of this string.
+const entry = his.create(SharedString);
+his.edit(() => {
+    log.set("entry", entry.handle);
+    log.set("dusk", true);
+    entry.insertText(0, "Thick fog");
+});
+await his.synced();
+const point = his.sequenceNumber;
+his.edit(() => {
+    entry.removeText(0, 6);
+    log.delete("dusk");
+});
+await his.synced();
+const { sequenceNumber } = await ines.restore(id, point);
+await Promise.all([receive(hers, sequenceNumber), receive(his, sequenceNumber)]);
+assert.equal(his.undo(), false);
+assert.deepEqual([entry.getText(), log.has("dusk")], ["Thick fog", true]);
+console.log("of another user");
+
+assert.equal(hers.undo(), true);
+await hers.synced();
+await receive(his, hers.sequenceNumber);
+assert.deepEqual([entry.getText(), log.has("dusk")], ["fog", false]);
+console.log("own");
+await Promise.all([hers.close(), his.close()]);
