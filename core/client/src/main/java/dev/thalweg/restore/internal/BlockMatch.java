@@ -57,7 +57,7 @@ final class BlockMatch {
         return found;
     }
 
-    /* The formatting of a block does not count, but its row and column do, and the attributes of images and mentions. */
+    /* Rows, columns and the attributes of images and mentions count, but formatting does not. */
     private int id(Characters text, int from, int to) {
         List<Integer> units = new ArrayList<>();
         boolean hasWords = false;

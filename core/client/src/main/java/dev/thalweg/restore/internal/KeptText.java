@@ -7,9 +7,10 @@ import java.util.function.IntPredicate;
 
 /** Chooses the characters that a restore keeps, given those that are known to exist in both states of a string. */
 /*
- * A split of a block inserts a line feed and a start marker, and a join deletes them. So the delimiters that survive can
- * belong to another block than before. With those, a restore would insert and remove text across the borders of blocks,
- * and what is typed there concurrently would change its block. The delimiters therefore follow the text that they enclose.
+ * A split of a block inserts a line feed and a start marker, and a join deletes them. So the delimiters that survive
+ * can belong to another block than before. With those, a restore would insert and remove text across the borders of
+ * blocks, and what is typed there concurrently would change its block. The delimiters therefore follow the text that
+ * they enclose.
  */
 final class KeptText {
     private final Characters earlier;

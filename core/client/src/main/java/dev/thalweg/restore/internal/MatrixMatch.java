@@ -54,8 +54,8 @@ final class MatrixMatch {
     private MatrixMatch() {}
 
     /**
-     * Returns the lines that still exist, and their copies: those that fill a gap between them with its earlier content,
-     * as after an undo or a restore.
+     * Returns the lines that still exist, and their copies: those that fill a gap between them with its earlier
+     * content, as after an undo or a restore.
      */
     static Common complete(Grid earlier, Grid present, Common known) {
         if (earlier.equals(present)) {
@@ -69,8 +69,8 @@ final class MatrixMatch {
     }
 
     /**
-     * Returns the lines that two states have in common if the edits between them are unknown. A value that occurs once in
-     * both is taken for the same cell.
+     * Returns the lines that two states have in common if the edits between them are unknown. A value that occurs
+     * once in both is taken for the same cell.
      *
      * @param changedRows whether to include rows in which other cells differ. Such a row may be another one
      */

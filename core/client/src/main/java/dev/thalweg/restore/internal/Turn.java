@@ -7,8 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the restores of a document take effect one after the other. Each has its own client, and they edit in the order in
- * which these have joined the quorum. That order is the same on all nodes, and the edit of a client precedes its leave.
+ * Lets the restores of a document take effect one after the other. Each has its own client, and they edit in the
+ * order in which these have joined the quorum. That order is the same on all nodes, and the edit of a client precedes
+ * its leave.
  */
 final class Turn {
     private final Container container;

@@ -4,7 +4,7 @@ import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTextChanges;
 
-/** Writes the HTML of changes for the route of a service. That needs none of the libraries that read HTML and Markdown. */
+/** Writes the HTML of changes for the route of a service. */
 public final class ChangesWriter implements TextChanges.Writer {
     /** Called by {@link java.util.ServiceLoader}. */
     public ChangesWriter() {}
