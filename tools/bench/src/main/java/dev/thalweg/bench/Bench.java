@@ -13,6 +13,7 @@ import dev.thalweg.bench.load.ScaleBenchmark;
 import dev.thalweg.bench.load.ServiceBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
+import dev.thalweg.bench.replica.RejectionsBenchmark;
 import dev.thalweg.bench.replica.ReplicaBenchmark;
 import dev.thalweg.bench.size.SizeReport;
 import dev.thalweg.bench.stores.StoresBenchmark;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Command;
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,
     GrowthBenchmark.class, SummariesBenchmark.class, HistoryBenchmark.class, ReplicaBenchmark.class,
-    CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
+    RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
 
