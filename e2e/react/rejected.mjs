@@ -58,6 +58,21 @@ for (const count of [1, 2]) {
 assert.equal(toasts[1].edits.length, 1);
 console.log("rejected");
 
+const returned = [];
+request.onReturnedWork((work) => returned.push(work));
+request.disconnect();
+for (const [key, value] of [["title", "Two cranes"], ["amount", 40]]) {
+    request.edit(() => header.set(key, value));
+}
+request.connect();
+await until(() => returned.length > 0);
+const [{ document: seen, edits, reason, dismiss }] = returned;
+assert.deepEqual([seen.initialObjects.header.get("title"), seen.initialObjects.header.get("amount"), header.size], ["Two cranes", 40, 0]);
+assert.deepEqual([returned.length, edits.length, seen.disposed], [1, 2, true]);
+assert.match(reason, /header/);
+dismiss();
+console.log("returned");
+
 request.edit(() => comments.set("stuck", true));
 request.edit(() => comments.set("count", 3));
 const stuck = assert.rejects(request.synced(), { status: 403, message: /could not be checked/ });

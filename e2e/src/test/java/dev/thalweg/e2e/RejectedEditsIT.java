@@ -159,7 +159,7 @@ class RejectedEditsIT {
         assertThat(ProcessCommand.of("node", "--preserve-symlinks", "rejected.mjs", service.address(), "request",
                 token("request", List.of(Scopes.READ, Scopes.MANAGE)),
                 token("request", List.of(Scopes.READ, "part:write:comments"))).folder(Samples.install("e2e/react"))
-                .run().lines()).containsExactly("parts", "rejected", "deferred", "locked", "discarded");
+                .run().lines()).containsExactly("parts", "rejected", "returned", "deferred", "locked", "discarded");
     }
 
     @Test
