@@ -8,6 +8,7 @@ import { CardDialog, Picture } from "./Card";
 import { HistoryDialog } from "./History";
 import { Avatar, Form, Notice, Title } from "./parts";
 import { findCard, type BoardDocument } from "./document";
+import { Returned } from "./Returned";
 import { configurations, schema, type Board, type Card, type Column } from "./schema";
 import { ShareDialog } from "./Share";
 
@@ -29,6 +30,7 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
     if (closed) return <Closed doc={doc} />;
     return <>
         <Header {...{ doc, info, readOnly }} online={[...new Set([user.name, ...others.map(({ name }) => name)])]} />
+        <Returned doc={doc} />
         <DragDropContext onDragEnd={(drop) => readOnly || move(board, drop)}>
             <Droppable droppableId="board" type="column" direction="horizontal">{(list) =>
                 <main className="board" ref={list.innerRef} {...list.droppableProps}>

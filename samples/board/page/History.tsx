@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
-import { SharedString, type EditingPeriod, type NamedVersion, type StoredChange, type ThalwegClient } from "thalweg/full";
+import type { EditingPeriod, NamedVersion, StoredChange, ThalwegClient } from "thalweg/full";
 import { useClient } from "thalweg/react";
-import type { BoardDocument } from "./document";
+import { descriptionOf, type BoardDocument } from "./document";
 import { Dialog, Form, Time } from "./parts";
 import { configurations, schema } from "./schema";
 
@@ -107,19 +107,12 @@ async function readAt(client: ThalwegClient, id: string, sequenceNumber: number)
         return earlier.initialObjects.board.viewWith(configurations.board).root.columns.map((column) => ({
             id: column.id,
             title: column.title,
-            cards: column.cards.map((card) => {
-                const found = earlier.resolve(card.description);
-                const text = found.kind === "structure" && found.object instanceof SharedString ? plain(found.object) : "";
-                return { id: card.id, title: card.title, text };
-            }),
+            cards: column.cards.map((card) => ({ id: card.id, title: card.title, text: descriptionOf(earlier, card) })),
         }));
     } finally {
         await earlier.close();
     }
 }
-
-/** Markers separate the paragraphs of a rich text. */
-const plain = (text: SharedString) => text.getSegments().map((segment) => ("text" in segment ? segment.text : " ")).join("").trim();
 
 /** Says what a change has done. A card has a path like [columns, 1, cards, 0]. */
 function describe({ part, path, kind, before, after }: StoredChange): string {

@@ -91,6 +91,8 @@ class BoardSampleIT {
             comment();
             useTheBackend();
             restoreAVersion();
+            enter(owner.getByLabel("New column"), "Someday");
+            assertThat(column(editor, "Someday")).isVisible();
             // The service worker must have the page before the network goes away.
             for (Page page : List.of(editor, guest)) {
                 page.evaluate("navigator.serviceWorker.ready.then(() => true)");
@@ -102,6 +104,7 @@ class BoardSampleIT {
         try (ChildProcess sample = run.environment(Map.of("THALWEG_KEY", UUID.randomUUID().toString())).start()) {
             sample.awaitLine("Open ");
             receiveOfflineEdits();
+            getWorkBack();
             changeAccess();
             openAReleasedBoard();
         }
@@ -419,6 +422,12 @@ class BoardSampleIT {
         button(guest, "Close").click();
         assertThat(guest.getByLabel("Status")).hasText("Offline, saved on this device");
         screenshot(editor, "offline");
+        // One user deletes the column to which another one adds a card.
+        button(editor, "Delete Someday").click();
+        addCard(owner, "Someday", "Order <b>cake</b>");
+        card(owner, "Order <b>cake</b>").click();
+        owner.getByLabel("Description").pressSequentially("With lemon");
+        button(owner, "Close").click();
         // One user renames the card that another one moves.
         moveWithKeys(editor, card(editor, "Test on phones"), "ArrowRight");
         card(owner, "Test on phones").click();
@@ -430,6 +439,9 @@ class BoardSampleIT {
     }
 
     private void receiveOfflineEdits() {
+        // The deletion of the column arrives before the owner's card.
+        editor.locator("output.connected").waitFor();
+        assertThat(editor.getByLabel("Status")).hasText("Saved");
         submitLogin(owner, "owner", "Log in");
         for (Page page : List.of(owner, editor, guest)) {
             page.locator("output.connected").waitFor();
@@ -446,6 +458,18 @@ class BoardSampleIT {
         button(owner, "Undo").click();
         assertCards(guest, "Later", "Plan the next one");
         undoAcrossTheBoardAndADescription();
+    }
+
+    private void getWorkBack() throws IOException {
+        Locator returned = owner.getByLabel("Work that was not saved");
+        assertThat(returned).containsText("Another user has deleted the place of this edit");
+        check(owner, "returned");
+        assertThat(owner.getByLabel("Status")).hasText("Saved");
+        owner.reload();
+        assertThat(returned.getByRole(AriaRole.LISTITEM)).hasText(new String[] {"Order <b>cake</b>With lemon"});
+        button(owner, "Dismiss").click();
+        assertThat(returned).hasCount(0);
+        assertThat(editor.getByLabel("Work that was not saved")).hasCount(0);
     }
 
     private void undoAcrossTheBoardAndADescription() {
