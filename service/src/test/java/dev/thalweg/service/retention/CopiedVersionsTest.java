@@ -103,6 +103,26 @@ class CopiedVersionsTest {
     }
 
     @Test
+    void areExportedWithAnErasedHistory() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            plan.save("draft");
+            NamedVersion review = plan.save("review");
+            plan.write("final");
+            get(plan.backend.eraseHistory("plan", review.sequenceNumber()));
+            importAs(plan, export(plan, -1), "later");
+            plan.assertVersions("later", review);
+            VersionedPlan.assertHas(plan.ada.openExisting("later", VersionedPlan.MAP), "final");
+
+            get(plan.backend.eraseHistory("plan"));
+            importAs(plan, export(plan, -1), "latest");
+            try (var imported = get(plan.ada.openExisting("latest", VersionedPlan.MAP))) {
+                VersionedPlan.write(imported, "continued");
+            }
+            VersionedPlan.assertHas(plan.ada.openExisting("latest", VersionedPlan.MAP), "continued");
+        }
+    }
+
+    @Test
     void damageIsReportedAndADamagedVersionCanBeDeleted() throws Exception {
         try (VersionedPlan plan = new VersionedPlan(at(null))) {
             NamedVersion draft = plan.save("draft");
