@@ -337,6 +337,16 @@ class SyncSocketTest {
     }
 
     @Test
+    void anUnansweredEditFindsALostConnectionBeforeTheHeartbeatsDo() {
+        Typist ada = new Typist("ada");
+        service.lines.get(0).lost = true;
+        ada.type("abc");
+        service.pass(15_000);
+        assertThat(service.lines).hasSize(2);
+        assertThat(ada.session.acknowledgedEvents()).isEqualTo(3);
+    }
+
+    @Test
     void aRequestWithoutAResponseEndsTheConnection() {
         Typist ada = new Typist("ada");
         writeMillis = 2 * MINUTE;
