@@ -181,7 +181,8 @@ final class DocumentOpener {
         Client own = settings.client();
         ContainerServices usual = services(settings.endpoint());
         ContainerServices services = new ContainerServices(usual.service(), usual.timers(), usual.ids(), usual.types(),
-                usual.options(), new Client(own.mode(), false, clientType, own.environment(), own.user(), own.scopes()));
+                usual.options(),
+                new Client(own.mode(), false, clientType, own.environment(), own.user(), own.scopes()));
         return ask(outcome -> Container.load(services, id, type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
     }

@@ -73,7 +73,8 @@ final class ProjectionCalls {
                 call.slow = true;
                 resize();
                 LOG.log(System.Logger.Level.WARNING, "The projection {0} has been handling the document {1} for {2} ms."
-                        + " Other documents continue meanwhile.", name, call.documentId, Long.toString(time.toMillis()));
+                        + " Other documents continue meanwhile.", name, call.documentId,
+                        Long.toString(time.toMillis()));
             }
             if (overdue && !call.interrupted) {
                 call.interrupted = true;

@@ -30,8 +30,7 @@ final class DemoRule {
         if (edit.after().amount() > 500) {
             edit.reject("The depot has 500 bags");
         }
-        var approvals =
-                edit.changed("approved", Boolean.class);
+        var approvals = edit.changed("approved", Boolean.class);
         if (!approvals.isEmpty()
                 && !edit.userId().equals("demo-B")) {
             edit.reject("Only B approves orders");

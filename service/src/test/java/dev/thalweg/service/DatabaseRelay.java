@@ -35,7 +35,8 @@ final class DatabaseRelay implements AutoCloseable {
 
     /** Returns a URL with which the relay can read the statements. */
     String url() {
-        return "jdbc:postgresql://127.0.0.1:" + listening.getLocalPort() + "/postgres?sslmode=disable&prepareThreshold=0";
+        return "jdbc:postgresql://127.0.0.1:" + listening.getLocalPort()
+                + "/postgres?sslmode=disable&prepareThreshold=0";
     }
 
     private void connect(Socket instance, int port) throws IOException {

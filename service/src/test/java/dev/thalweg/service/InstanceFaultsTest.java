@@ -83,7 +83,8 @@ class InstanceFaultsTest {
         try (TestInstances instances = new TestInstances(folder, OUTPUT, RELEASED)) {
             cluster = instances;
             cluster.repair();
-            try (ClusterLoad clients = new ClusterLoad(cluster.balancers(), "plan", DOCUMENTS, EmbeddedInstance.KEY, 500)) {
+            try (ClusterLoad clients = new ClusterLoad(cluster.balancers(), "plan", DOCUMENTS, EmbeddedInstance.KEY,
+                    500)) {
                 load = clients;
                 for (ThalwegClient client : load.clients()) {
                     texts.add(get(client.openText("notes")));
@@ -233,7 +234,8 @@ class InstanceFaultsTest {
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.query(row)).isEqualTo(content));
         }
         for (SharedDocument<RichText> text : texts) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(text.<String>read(RichText::text)).hasSize(letters));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(text.<String>read(RichText::text)).hasSize(letters));
         }
     }
 

@@ -305,7 +305,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     case MessageDecoder.Content.Undecodable packed -> {
                         marks = packed.marks();
                         undecodable = packed.cause();
-                        problem = worse(problem, ReplicaChecks.problemOf(undecodable.fault(), undecodable.getMessage()));
+                        problem = worse(problem,
+                                ReplicaChecks.problemOf(undecodable.fault(), undecodable.getMessage()));
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }

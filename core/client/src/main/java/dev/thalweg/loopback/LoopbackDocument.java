@@ -259,7 +259,8 @@ final class LoopbackDocument {
         int reference = summarize.referenceSequenceNumber();
         Scribe.Answer answer;
         try {
-            answer = scribe.summarize(service.rules == null ? summarize : service.rules.proposal(this, store, summarize),
+            answer = scribe.summarize(
+                    service.rules == null ? summarize : service.rules.proposal(this, store, summarize),
                     reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
         } catch (ProtocolException e) {
             answer = new Scribe.Answer(MessageType.SUMMARY_NACK, MessageBody.summaryNackContents(

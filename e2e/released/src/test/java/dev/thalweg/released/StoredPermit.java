@@ -56,7 +56,8 @@ final class StoredPermit {
                     .get(LIMIT_SECONDS, TimeUnit.SECONDS);
             return JsonObject.builder()
                     .put("editable",
-                            JsonArray.ofStrings(List.of("notes", "remarks").stream().filter(document::canEdit).toList()))
+                            JsonArray
+                                    .ofStrings(List.of("notes", "remarks").stream().filter(document::canEdit).toList()))
                     .put("photo", new String(photo, StandardCharsets.UTF_8))
                     .put("late", document.<JsonValue>read(permit -> permit.remarks().get("late")))
                     .put("refused", refused.get(LIMIT_SECONDS, TimeUnit.SECONDS)).build();

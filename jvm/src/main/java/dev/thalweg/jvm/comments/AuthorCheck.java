@@ -81,7 +81,7 @@ final class AuthorCheck {
         // The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them.
         return others == null || others.text().equals(after.quotation().text())
                 && others.quote().equals(after.quotation().quote()) ? null
-                : "A reply must have the quotation of its thread";
+                        : "A reply must have the quotation of its thread";
     }
 
     private @Nullable String anchor(Change change) {

@@ -189,7 +189,8 @@ class ReleasesTest {
     }
 
     private void create(String start, String end) throws Exception {
-        get(service.client("Ada").open("t", LOOSE, trip -> trip.initialize(new Loose.Trip("Linz", start, end)))).close();
+        get(service.client("Ada").open("t", LOOSE, trip -> trip.initialize(new Loose.Trip("Linz", start, end))))
+                .close();
     }
 
     private <T> SharedDocument<T> open(DocumentType<T> type) throws Exception {

@@ -408,7 +408,8 @@ public final class EmbeddedService implements AutoCloseable {
          * @param time from a second to ten minutes
          */
         public Builder clusterHeartbeatPause(Duration time) {
-            clusterTimes = new ClusterTimes(ClusterTimes.checked("the heartbeat pause", time), clusterTimes.stableTime());
+            clusterTimes = new ClusterTimes(ClusterTimes.checked("the heartbeat pause", time),
+                    clusterTimes.stableTime());
             return this;
         }
 
@@ -419,7 +420,8 @@ public final class EmbeddedService implements AutoCloseable {
          * @param time from a second to ten minutes
          */
         public Builder clusterStableTime(Duration time) {
-            clusterTimes = new ClusterTimes(clusterTimes.heartbeatPause(), ClusterTimes.checked("the stable time", time));
+            clusterTimes = new ClusterTimes(clusterTimes.heartbeatPause(),
+                    ClusterTimes.checked("the stable time", time));
             return this;
         }
 

@@ -74,7 +74,8 @@ public final class DocumentExport {
         Position position = position(store, document, sequenceNumber);
         StoredLock lock = StoredLock.of(store.header(document));
         // An earlier state was not locked.
-        new DocumentExport(store, document, output).write(position, lock.at() <= position.last() ? lock : StoredLock.NONE);
+        new DocumentExport(store, document, output).write(position,
+                lock.at() <= position.last() ? lock : StoredLock.NONE);
     }
 
     /**

@@ -10,7 +10,6 @@ import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.retention.Deleted;
 import dev.thalweg.service.retention.ServiceSummaries;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;

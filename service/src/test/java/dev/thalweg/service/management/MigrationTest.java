@@ -180,12 +180,14 @@ class MigrationTest {
         try (EmbeddedService service = inMemory().start()) {
             ThalwegClient backend = service.client("backend");
             get(backend.open("site", DocumentType.of(parts -> parts.tree("site",
-                    TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir")))).close();
+                    TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir"))))
+                    .close();
             get(backend.lock("site"));
             var upgrade = Migration.of("upgrade", second.addMissing(), id -> true, (id, tree) -> tree.upgradeSchema());
             assertThat(get(backend.migrate(upgrade.includingLocked())))
                     .hasToString("1 changed, 0 unchanged, 0 failed, 0 remaining");
-            assertThat(get(backend.<TypedTree<Site>, String>read("site", second, tree -> tree.tree().schema().toString())))
+            assertThat(
+                    get(backend.<TypedTree<Site>, String>read("site", second, tree -> tree.tree().schema().toString())))
                     .contains("river");
             assertThat(get(backend.migrate(upgrade)).unchanged()).isOne();
         }
@@ -201,7 +203,8 @@ class MigrationTest {
         try (EmbeddedService service = inMemory().rule(rule).start()) {
             ThalwegClient backend = service.client("backend");
             get(backend.open("site", DocumentType.of(parts -> parts.tree("site",
-                    TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir")))).close();
+                    TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir"))))
+                    .close();
             MigrationProgress result = get(backend.migrate(Migration.of("label", third, id -> true, (id, trees) -> {
                 trees.site().upgradeSchema();
                 if (!trees.label().tree().initialized()) {

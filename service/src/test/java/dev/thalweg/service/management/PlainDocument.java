@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param values by part and path: entries, subdirectories, the cell, the counter, the tree, and properties of intervals
  * @param size   the number of columns, as its only element
  */
-public record PlainDocument(Map<List<String>, JsonValue> values, List<JsonValue> text, List<List<@Nullable JsonValue>> grid,
+public record PlainDocument(Map<List<String>, JsonValue> values, List<JsonValue> text,
+        List<List<@Nullable JsonValue>> grid,
         List<Integer> size) {
     public static PlainDocument of(Container container) {
         PlainDocument plain = new PlainDocument(new HashMap<>(), new ArrayList<>(), new ArrayList<>(),

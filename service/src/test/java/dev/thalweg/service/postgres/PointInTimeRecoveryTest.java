@@ -73,7 +73,8 @@ class PointInTimeRecoveryTest {
             Files.writeString(base.resolve("postgresql.auto.conf"), "restore_command = 'cp " + archive + "/%f %p'\n"
                     + "recovery_target_name = 'chosen'\nrecovery_target_action = 'promote'\n");
             try (RestartableServer recovered = new RestartableServer(base)) {
-                await().atMost(LIMIT).until(() -> query(plain(recovered.settings()), "SELECT pg_is_in_recovery()").equals("f"));
+                await().atMost(LIMIT)
+                        .until(() -> query(plain(recovered.settings()), "SELECT pg_is_in_recovery()").equals("f"));
                 awaitRow(recovered, "before");
                 try (EmbeddedService service = start(recovered)) {
                     assertThat(get(lost)).isEqualTo("before later");

@@ -408,7 +408,8 @@ class ErasureTest {
                 NamedVersion version = get(plan.ada.saveVersion("plan", "Later"));
                 offline.connect();
                 get(offline.synced());
-                assertThat(offline.<String>read(dossier -> dossier.text().getText())).isEqualTo("Guest: Gate code: ask");
+                assertThat(offline.<String>read(dossier -> dossier.text().getText()))
+                        .isEqualTo("Guest: Gate code: ask");
                 assertThat(get(offline.readBlob(file))).containsExactly(7);
                 summarize(plan);
 

@@ -16,7 +16,7 @@ public enum Fault {
 
     /** Returns the fault of the first {@link ProtocolException} among an exception and its causes, or else MALFORMED. */
     public static Fault of(Throwable failure) {
-        for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ProtocolException invalid) {
                 return invalid.fault();
             }

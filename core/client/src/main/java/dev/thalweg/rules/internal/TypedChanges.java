@@ -40,7 +40,8 @@ final class TypedChanges {
             State<?> after = node.after;
             if (node.tree.differ(before == null ? null : before.declared(field),
                     after == null ? null : after.declared(field))) {
-                found.add(new ChangedValue<V>(node.part, node.id, () -> before == null ? null : before.read(field, values),
+                found.add(new ChangedValue<V>(node.part, node.id,
+                        () -> before == null ? null : before.read(field, values),
                         () -> after == null ? null : after.read(field, values)));
             }
         }

@@ -37,7 +37,8 @@ final class LocalService implements Service {
             List<EmbeddedServiceCustomizer> customizers) {
         requireNetty(LocalService.class.getClassLoader());
         this.events = events;
-        EmbeddedService.Builder builder = builder(properties, environment, key.value).onEdit(events::publishWhenStarted);
+        EmbeddedService.Builder builder = builder(properties, environment, key.value)
+                .onEdit(events::publishWhenStarted);
         customizers.forEach(customizer -> customizer.customize(builder));
         hasRules = builder.registered().rules() > 0;
         if (properties.sharesPort()) {

@@ -113,8 +113,10 @@ class DocumentedRulesTest {
     void aNewRequestIsADraft() throws Exception {
         createRequest();
         ThalwegClient grace = service.client("Grace");
-        assertThatThrownBy(() -> grace.open("request-2", REQUEST, r -> r.header().initialize(new Header("APPROVED", "5")))
-                .join()).hasMessageContaining("A new request is a draft");
+        assertThatThrownBy(
+                () -> grace.open("request-2", REQUEST, r -> r.header().initialize(new Header("APPROVED", "5")))
+                        .join())
+                .hasMessageContaining("A new request is a draft");
         assertThatThrownBy(() -> grace.open("request-3", REQUEST).join())
                 .hasMessageContaining("A new request is a draft");
     }

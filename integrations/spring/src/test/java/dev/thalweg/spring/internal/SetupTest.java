@@ -96,7 +96,8 @@ class SetupTest {
                                 List.of("The projection index makes no progress with the document plan"));
                     });
                     destination.release(10);
-                    await().atMost(Duration.ofMinutes(1)).until(() -> indicator.health().getStatus().getCode().equals("UP"));
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> indicator.health().getStatus().getCode().equals("UP"));
                 });
     }
 
@@ -112,7 +113,8 @@ class SetupTest {
         ClassLoader without = new FilteredClassLoader(ClusterAddress.CLASS);
 
         assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(null, "", 0, null, null), without)).isFalse();
-        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(false, "", 7072, null, null), without)).isFalse();
+        assertThat(LocalService.isClustered(new ThalwegProperties.Cluster(false, "", 7072, null, null), without))
+                .isFalse();
         for (var cluster : List.of(new ThalwegProperties.Cluster(true, "", 0, null, null),
                 new ThalwegProperties.Cluster(null, "127.0.0.1", 0, null, null))) {
             assertThatExceptionOfType(SetupException.class).isThrownBy(() -> LocalService.isClustered(cluster, without))

@@ -22,7 +22,8 @@ public record ClusterTimes(@Nullable Duration heartbeatPause, @Nullable Duration
     public static Duration checked(String name, Duration time) {
         if (time.compareTo(Duration.ofMillis(MIN_MILLIS)) < 0 || time.compareTo(Duration.ofMillis(MAX_MILLIS)) > 0) {
             throw new IllegalArgumentException(
-                    name + " must be from " + MIN_MILLIS + " to " + MAX_MILLIS + " milliseconds, was " + time.toMillis());
+                    name + " must be from " + MIN_MILLIS + " to " + MAX_MILLIS + " milliseconds, was "
+                            + time.toMillis());
         }
         return time;
     }

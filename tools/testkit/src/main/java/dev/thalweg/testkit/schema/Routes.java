@@ -91,7 +91,8 @@ public final class Routes {
         add("GET", "/changes/html", "Returns a rich text with its changes between two points.",
                 Map.of("from", "Required: the earlier point.", "to", "Required: the later point.", "text",
                         "Required: the name of a part, or the URL of a handle."),
-                null, 200, JsonType.object(JsonType.required("html", TEXT, "A fragment in which all text is escaped.")));
+                null, 200,
+                JsonType.object(JsonType.required("html", TEXT, "A fragment in which all text is escaped.")));
         add("GET", "/point", "Returns the summary to which a client applies the messages up to a point.",
                 Map.of("sequenceNumber", "The point.", "time",
                         "Instead of sequenceNumber: milliseconds since 1970, for the last point until then."),

@@ -68,7 +68,8 @@ public final class Reinsertions {
             for (Run run : isEdited(runs) ? List.<Run>of() : runs) {
                 // Text that was written after the restored state has not returned.
                 if (restored.contains(
-                        run.content instanceof String text ? text.substring(run.start, run.start + run.length) : MARKER)) {
+                        run.content instanceof String text ? text.substring(run.start, run.start + run.length)
+                                : MARKER)) {
                     doubled.tag(run, run.properties);
                 }
             }

@@ -191,7 +191,8 @@ public final class TreeChanges implements Describer {
         if (node != null && is != earlier.contains(node)) {
             handleLeaves(node, visited, leaf -> {
                 if (is != earlier.contains(leaf)) {
-                    sink.stored(leaf, value(leaf), is ? 1 : -1, is ? () -> forest.path(leaf.place) : () -> earlier.path(leaf));
+                    sink.stored(leaf, value(leaf), is ? 1 : -1,
+                            is ? () -> forest.path(leaf.place) : () -> earlier.path(leaf));
                 }
             });
         }

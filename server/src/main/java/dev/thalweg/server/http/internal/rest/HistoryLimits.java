@@ -114,7 +114,8 @@ public final class HistoryLimits {
             if (scope.startsWith(HistoryRequest.SINCE)) {
                 String seconds = scope.substring(HistoryRequest.SINCE.length());
                 if (!seconds.matches("[0-9]{1,11}")) {
-                    throw new Refusal(403, "The scope " + scope + " must end with seconds since 1970, of 1 to 11 digits");
+                    throw new Refusal(403,
+                            "The scope " + scope + " must end with seconds since 1970, of 1 to 11 digits");
                 }
                 since = Math.max(since, Long.parseLong(seconds));
             }
