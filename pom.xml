@@ -469,30 +469,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>net.revelc.code</groupId>
-        <artifactId>impsort-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
 
     <pluginManagement>
@@ -765,8 +741,7 @@
   </build>
 
   <profiles>
-    <!-- "mvn install -DskipTests" does not compile tests and checks nothing. The profile interop can select other
-         programs, so these come before it. -->
+    <!-- "mvn install -DskipTests" does not compile tests. -->
     <profile>
       <id>skip-tests</id>
       <activation>
@@ -777,8 +752,6 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <impsort.skip>true</impsort.skip>
       </properties>
     </profile>
     <profile>
@@ -791,12 +764,10 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <spotless.check.skip>true</spotless.check.skip>
-        <impsort.skip>true</impsort.skip>
       </properties>
     </profile>
     <profile>
-      <!-- For "./dev lint": javac's warnings, Error Prone and NullAway, which make compiling five times as slow. The classes
+      <!-- For "./dev lint": the format, javac's warnings, Error Prone and NullAway, which take minutes. The classes
            have a folder of their own, so that no other build makes Maven regard a source as checked. Maven must run on a
            JDK 21 or newer; jvm.config opens its compiler to Error Prone. -->
       <id>lint</id>
@@ -808,6 +779,30 @@
       <build>
         <directory>${project.basedir}/target/lint</directory>
         <plugins>
+          <plugin>
+            <groupId>net.revelc.code</groupId>
+            <artifactId>impsort-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -916,7 +911,7 @@
     </profile>
     <profile>
       <!-- The documentation site, the browser programs that only tests use, and the tests that take long. "mvn verify"
-           runs all others, and checks the format. -->
+           runs all others. -->
       <id>interop</id>
       <modules>
         <module>samples/board</module>
@@ -930,8 +925,6 @@
         <thalweg.test.excluded/>
         <!-- A class can have tests in both commands, and keeps the reports of both. -->
         <surefire.reportNameSuffix>interop</surefire.reportNameSuffix>
-        <spotless.check.skip>true</spotless.check.skip>
-        <impsort.skip>true</impsort.skip>
       </properties>
     </profile>
     <profile>
