@@ -540,7 +540,8 @@ class ConsoleIT {
                 assertThat(page.locator(".object dd")).hasText("Minutes of the survey");
             }
             if (view.endsWith("history")) {
-                page.locator(".log button").click();
+                // The other entry is the creation of the document.
+                page.locator(".log button").first().click();
                 assertThat(page.locator("ins")).hasText("24");
             }
             Axe.findsNothingSerious(page, view);

@@ -17,7 +17,8 @@ final class RejectedTyping {
     /** The number of keys in a row that are decided separately. */
     static final int SEPARATE_KEYS = 16;
 
-    private static final String TEXT = "https://graph.microsoft.com/types/mergeTree";
+    /* The end of the type of a SharedString, whose class the smaller module does not contain. */
+    private static final String TEXT = "/mergeTree";
     /* The types of Fluid's operations on texts. */
     private static final int INSERT = 0;
     private static final int REMOVE = 1;
@@ -38,7 +39,7 @@ final class RejectedTyping {
     /** Counts a rejection. Returns whether it has the same reason as those before. */
     boolean rejected(PendingBatch batch, String why) {
         Channel edited = !batch.operations.isEmpty() && batch.operations.get(0) instanceof PendingOp.Edit edit
-                && edit.owner().attributes().type().equals(TEXT) ? edit.owner() : null;
+                && edit.owner().attributes().type().endsWith(TEXT) ? edit.owner() : null;
         boolean same = edited != null && edited == text && why.equals(reason);
         rejections = same ? rejections + 1 : 1;
         text = edited;

@@ -1,7 +1,6 @@
 package dev.thalweg.json.internal;
 
 import dev.thalweg.json.ProtocolException;
-import org.jspecify.annotations.Nullable;
 
 /** Why a decoder has given up. The service decides by this, and never by a message, which can quote the data. */
 public enum Fault {
