@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Creator;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.NamedSummary;
@@ -178,7 +179,8 @@ final class DocumentAdministration {
         Version version = Version.latest(store, document);
         // The first version is the initial content and no summary.
         while (version != null && !version.commit().parents().isEmpty() && found.size() < SUMMARIES) {
-            found.add(summary(version.sequenceNumber(), version.id(), version.commit().message().strip(),
+            found.add(summary(version.sequenceNumber(), version.id(),
+                    Creator.removeFrom(version.commit().message()).strip(),
                     version.commit().parents().get(0), version.commit().tree(), version.id()));
             version = version.previous(store, document);
         }
@@ -244,7 +246,7 @@ final class DocumentAdministration {
                     json.put("size", blob.body().length).put("content", Utf8.decode(blob.body())).build());
             case GitCommit commit when kind.equals("commits") -> JsonObject.of("commit", json
                     .put("tree", commit.tree()).put("parents", JsonArray.ofStrings(commit.parents()))
-                    .put("message", commit.message().strip()).build());
+                    .put("message", Creator.removeFrom(commit.message()).strip()).build());
             case GitTree tree when kind.equals("trees") -> {
                 boolean recursive = List.of("1", "true").contains(request.query().getOrDefault("recursive", ""));
                 List<JsonValue> entries = new ArrayList<>();

@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param user the members {@code id} and {@code name}
  */
 public record Creator(JsonObject user) {
-    private static final String PREFIX = "New document\n\nCreator: ";
+    private static final String SUBJECT = "New document";
+    private static final String PREFIX = SUBJECT + "\n\nCreator: ";
+
+    /** Returns the message of a commit as it would be without a creator. */
+    public static String removeFrom(String message) {
+        return message.startsWith(PREFIX) ? SUBJECT : message;
+    }
 
     /** Returns the creator that the message of a commit names, or null if it names none. */
     public static @Nullable Creator of(String message) throws ProtocolException {
