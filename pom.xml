@@ -928,37 +928,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- Only runs tests, with the output of an earlier build. "./dev interop" runs two such builds side by side. -->
-      <id>built</id>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-        <maven.resources.skip>true</maven.resources.skip>
-        <maven.antrun.skip>true</maven.antrun.skip>
-        <mdep.skip>true</mdep.skip>
-        <thalweg.web.skip>true</thalweg.web.skip>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-shade-plugin</artifactId>
-              <configuration>
-                <skip>true</skip>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <profile>
       <!-- For the script of the sample, which is a project of its own so that users can copy it. -->
       <id>board</id>
       <modules>
