@@ -18,7 +18,7 @@
     <maven.install.skip>true</maven.install.skip>
     <thalweg.module>dev.thalweg.testkit.tests</thalweg.module>
     <thalweg.test.forks>2</thalweg.test.forks>
-    <!-- How many random scripts each test plays; more in the profiles interop and deep. -->
+    <!-- How many random scripts each test plays; more in the profile deep. -->
     <thalweg.cases>30</thalweg.cases>
   </properties>
 
@@ -62,15 +62,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- All tests of this module, with more random scripts. Their reports replace the earlier ones. -->
-      <id>interop</id>
-      <properties>
-        <thalweg.cases>100</thalweg.cases>
-        <thalweg.test.groups/>
-        <surefire.reportNameSuffix/>
-      </properties>
-    </profile>
     <profile>
       <!-- The build ends with tests that mostly wait. These compute, and use the time that the others leave. -->
       <id>low-priority</id>
