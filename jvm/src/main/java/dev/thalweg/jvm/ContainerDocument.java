@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A service document. */
-final class ContainerDocument<T> extends SharedDocument<T> {
+sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;

@@ -5,6 +5,7 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
 import dev.thalweg.container.StoredContainer;
+import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -199,6 +200,20 @@ final class DocumentOpener {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.openAt(sequenceNumber, type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
+    }
+
+    /** Opens a draft at a point in the history of a document, or without one at its latest state. */
+    <T> CompletableFuture<Draft<T>> draft(String idOrUrl, @Nullable Integer sequenceNumber, DocumentType<T> type) {
+        DocumentVersions versions = versionsOf(idOrUrl);
+        return ask(outcome -> {
+            Outcome<Mergeable> opened = Outcome.then(outcome,
+                    copy -> outcome.succeeded(kept(end -> new Draft<>(platform, copy, type, end))));
+            if (sequenceNumber == null) {
+                versions.draft(type.schema(), opened);
+            } else {
+                versions.draft(sequenceNumber, type.schema(), opened);
+            }
+        });
     }
 
     /** Sends a request about the history of a document. */

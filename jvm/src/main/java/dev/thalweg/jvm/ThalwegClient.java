@@ -239,6 +239,20 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     /**
+     * Opens a private copy of a service document with all stored edits. Use it when time passes between reading and writing.
+     *
+     * @return fails like {@link #openExisting(String, DocumentType)}
+     */
+    public <T> CompletableFuture<Draft<T>> draft(String id, DocumentType<T> type) {
+        return documents.draft(id, null, type);
+    }
+
+    /** Like {@link #draft(String, DocumentType)}, at a point in the history. The future fails like that of {@link #openAt}. */
+    public <T> CompletableFuture<Draft<T>> draft(String id, int sequenceNumber, DocumentType<T> type) {
+        return documents.draft(id, sequenceNumber, type);
+    }
+
+    /**
      * Creates a document whose id the service chooses.
      *
      * @param first sets its initial values

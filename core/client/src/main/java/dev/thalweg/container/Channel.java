@@ -8,6 +8,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.json.JsonNull;
@@ -314,6 +315,10 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     @Override
     public void requireWritable() {
         container.requireWritable();
+        if (container.draft && object instanceof Coordinating) {
+            throw new IllegalStateException("a draft cannot edit channel " + ChannelDriver.name(object)
+                    + ", whose operations need a connection");
+        }
         if (quarantine != null || missing) {
             throw new IllegalStateException("channel " + (object == null ? path() : ChannelDriver.name(object))
                     + " does not accept edits: " + (missing ? "it has not been added to the document" : quarantine));

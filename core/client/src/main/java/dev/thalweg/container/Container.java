@@ -58,6 +58,9 @@ public final class Container {
     /** Null unless the container is kept in a store on the device. */
     @Nullable
     StoreHooks store;
+    /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
+    boolean draft;
+    boolean merging;
     final InitialObjects initial = new InitialObjects(this);
     private final Attaching attaching = new Attaching(this);
     private @Nullable Runnable replace;
@@ -247,6 +250,9 @@ public final class Container {
      */
     public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
         requireWritable();
+        if (draft) {
+            throw new IllegalStateException("a draft cannot upload attachments: upload them to the document itself");
+        }
         DocumentService document = service();
         Runnable upload = () -> parts.blobs.upload(document, bytes, outcome);
         if (store != null) {
@@ -301,6 +307,9 @@ public final class Container {
      */
     public void connect() {
         requireOpen();
+        if (draft && !merging) {
+            throw new IllegalStateException("a draft connects only when it is merged");
+        }
         connection.connect();
     }
 
@@ -333,7 +342,7 @@ public final class Container {
 
     /** Starts the replacement, at most once, or returns false if there is none. */
     boolean replace() {
-        Runnable start = replace;
+        Runnable start = draft ? null : replace;
         replace = null;
         if (start != null) {
             start.run();
@@ -572,13 +581,16 @@ public final class Container {
 
     /** Returns whether edits are accepted. */
     boolean writable() {
-        return !disposed() && !readOnly();
+        return !disposed() && !readOnly() && !merging;
     }
 
     /** Throws an {@link IllegalStateException} with the reason if edits are not accepted. */
     void requireWritable() {
         services.timers().requireThread();
         requireOpen();
+        if (merging) {
+            throw new IllegalStateException("the draft is being merged");
+        }
         if (readOnly()) {
             throw new IllegalStateException("the container is read-only: "
                     + (services.client().mode() == ConnectionMode.READ ? "the client connected as a reader"

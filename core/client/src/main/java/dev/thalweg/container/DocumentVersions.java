@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
@@ -70,11 +71,44 @@ public final class DocumentVersions {
      *                if the document has not reached it
      */
     public void openAt(int sequenceNumber, ContainerSchema schema, Outcome<Container> outcome) {
-        DocumentService document = services.service().open(documentId);
+        find(services.service().open(documentId), sequenceNumber,
+                Outcome.then(outcome, state -> open(state, schema, outcome)));
+    }
+
+    private static void find(DocumentService document, int sequenceNumber, Outcome<EarlierVersion> outcome) {
         document.history(HistoryRequest.POINT, JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber)),
-                Outcome.then(outcome, point -> open(new EarlierVersion(document,
-                        point.get("summary") instanceof JsonString commit ? commit.value() : "", sequenceNumber),
-                        schema, outcome)));
+                Outcome.then(outcome, point -> outcome.succeeded(new EarlierVersion(document,
+                        point.get("summary") instanceof JsonString commit ? commit.value() : "", sequenceNumber))));
+    }
+
+    /** Opens a draft of the state after a message. It fails like {@link #openAt}. Not API. */
+    public void draft(int sequenceNumber, ContainerSchema schema, Outcome<Mergeable> outcome) {
+        DocumentService document = services.service().open(documentId);
+        find(document, sequenceNumber,
+                Outcome.then(outcome, state -> OpenDraft.open(services, document, state, schema, outcome)));
+    }
+
+    /**
+     * Opens a draft of the state with all stored edits. If the schema adds missing initial objects, they are added to the
+     * document before. Not API.
+     */
+    public void draft(ContainerSchema schema, Outcome<Mergeable> outcome) {
+        draftOfLatest(schema, Outcome.then(outcome, draft -> {
+            if (!OpenDraft.lacksParts(draft.container())) {
+                outcome.succeeded(draft);
+                return;
+            }
+            draft.container().dispose();
+            Container.load(services, documentId, schema, Outcome.then(outcome, completed -> {
+                completed.dispose();
+                draftOfLatest(schema, outcome);
+            }));
+        }));
+    }
+
+    private void draftOfLatest(ContainerSchema schema, Outcome<Mergeable> outcome) {
+        DocumentService document = services.service().open(documentId);
+        OpenDraft.open(services, document, new EarlierVersion(document, null), schema, outcome);
     }
 
     /** Sends a request about the history. The result has the changes of all pages. Not API. */
@@ -137,8 +171,9 @@ public final class DocumentVersions {
         }
     }
 
-    private void open(EarlierVersion version, ContainerSchema schema, Outcome<Container> outcome) {
-        ServiceFactory factory = new ServiceFactory() {
+    /** Returns a service that opens one document, whatever its id is. */
+    static ServiceFactory only(ContainerServices services, DocumentService document) {
+        return new ServiceFactory() {
             @Override
             public void create(String id, SummaryNode.Tree summary, Outcome<String> created) {
                 services.service().create(id, summary, created);
@@ -146,11 +181,14 @@ public final class DocumentVersions {
 
             @Override
             public DocumentService open(String id) {
-                return version;
+                return document;
             }
         };
-        ContainerServices reading = new ContainerServices(factory, services.timers(), services.ids(), services.types(),
-                services.options(), ContainerServices.READER);
+    }
+
+    private void open(EarlierVersion version, ContainerSchema schema, Outcome<Container> outcome) {
+        ContainerServices reading = new ContainerServices(only(services, version), services.timers(), services.ids(),
+                services.types(), services.options(), ContainerServices.READER);
         Container.load(reading, documentId, schema, Outcome.then(outcome, container -> {
             container.disconnect();
             outcome.succeeded(container);

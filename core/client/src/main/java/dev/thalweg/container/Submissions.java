@@ -91,7 +91,7 @@ final class Submissions implements BatchOrder {
     /** Throws an {@link IllegalArgumentException} if an operation is too large to be sent in any form. */
     void requireFits(String envelope) {
         boolean packs = canCompress();
-        int limit = packs ? MAX_PACKED_BYTES : MAX_BATCH_BYTES;
+        int limit = maxBatchBytes();
         int most = Outbox.bytes(envelope);
         if (!packs && most > maxMessageSize && OutboundMessage.characters(envelope) > maxMessageSize) {
             throw new EditTooLarge(
@@ -106,6 +106,11 @@ final class Submissions implements BatchOrder {
             throw new EditTooLarge("the batch needs " + (outbox.bytes() + most)
                     + " bytes with this operation, but the limit is " + limit);
         }
+    }
+
+    /** Returns the maximum size of a batch, as estimated by {@link Outbox#bytes}. */
+    int maxBatchBytes() {
+        return canCompress() ? MAX_PACKED_BYTES : MAX_BATCH_BYTES;
     }
 
     private boolean canCompress() {

@@ -20,6 +20,8 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.DraftClients;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
@@ -82,9 +84,9 @@ final class LoopbackDocument {
         int maxMessageSize = service.options.limits().maxMessageSize();
         TokenClaims claims = new TokenClaims(documentId, "loopback", scopes, client.user(), 0,
                 service.timers.now() / 1000 + 3600);
-        Connected connected = new Connected(clientId, claims, client.mode(), maxMessageSize,
-                new ServiceConfiguration(ServiceConfiguration.DEFAULT.blockSize(), maxMessageSize), members, latest,
-                List.of(), ConnectRequest.VERSIONS.get(0), true, service.timers.now());
+        Connected connected = new Connected(clientId, DraftClients.confirmed(client, claims), client.mode(),
+                maxMessageSize, new ServiceConfiguration(ServiceConfiguration.DEFAULT.blockSize(), maxMessageSize),
+                members, latest, List.of(), ConnectRequest.VERSIONS.get(0), true, service.timers.now());
         connection.link.sendDown(connection, () -> connection.tell(connected));
         signal(Signal.join(clientId, client));
         if (writes) {
@@ -145,7 +147,21 @@ final class LoopbackDocument {
             return new Ticket.Refused(new Nack(injected.sequenceNumber(), injected.code(), injected.type(),
                     injected.message(), injected.retryAfterSeconds(), message));
         }
-        return sequencer.ticket(String.valueOf(connection.clientId()), message, service.timers.now());
+        String clientId = String.valueOf(connection.clientId());
+        if (message.type() == MessageType.OP && DraftClients.isConditional(clientOf(connection))
+                && hasOtherEditAfter(message.referenceSequenceNumber(), clientId)) {
+            return new Ticket.Refused(Rejections.rejected(DraftClients.CHANGED, message.clientSequenceNumber()));
+        }
+        return sequencer.ticket(clientId, message, service.timers.now());
+    }
+
+    private boolean hasOtherEditAfter(int sequenceNumber, String clientId) {
+        for (int i = Math.max(0, sequenceNumber); i < log.size(); i++) {
+            if (log.get(i).type() == MessageType.OP && !clientId.equals(log.get(i).clientId())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void signal(LoopbackConnection from, String content, @Nullable String targetClientId) {

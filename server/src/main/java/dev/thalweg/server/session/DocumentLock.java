@@ -1,9 +1,11 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.DraftClients;
 import dev.thalweg.protocol.internal.MigrationClients;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.sequencing.Sequencer;
@@ -54,18 +56,21 @@ final class DocumentLock {
                 : claims;
     }
 
-    /** Returns why a batch cannot be stored now, or null. Its scopes are checked later. */
+    /** Returns the decision on a batch that cannot be stored now, or null. Its scopes are checked later. */
     @Nullable
-    String obstacle(Member author, int referenceSequenceNumber) {
+    Decision obstacle(Member author, int referenceSequenceNumber) {
         Client client = author.client();
         if (lock.locked() && !MigrationClients.ignoresLocks(client, client.scopes()) && exceedsLock(client.scopes())) {
-            return "The document is locked";
+            return new Decision.Defer("The document is locked", 1);
+        }
+        if ((author.clientId().equals(lastEditor) ? lastOtherEdit : lastEdit) <= referenceSequenceNumber) {
+            return null;
         }
         // A migration overwrites values that it has read.
-        return MigrationClients.isMigration(client)
-                && (author.clientId().equals(lastEditor) ? lastOtherEdit : lastEdit) > referenceSequenceNumber
-                        ? "The document was edited during its migration"
-                        : null;
+        if (MigrationClients.isMigration(client)) {
+            return new Decision.Defer("The document was edited during its migration", 1);
+        }
+        return DraftClients.isConditional(client) ? new Decision.Reject(DraftClients.CHANGED) : null;
     }
 
     /* A client that has connected before the lock still has its former scopes. */

@@ -13,6 +13,7 @@ import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Authorities;
+import dev.thalweg.protocol.internal.DraftClients;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ final class Grants {
                 }
             }
         }
-        return new Connected(member.clientId(), claims, member.client().mode(),
+        return new Connected(member.clientId(), DraftClients.confirmed(member.client(), claims), member.client().mode(),
                 configuration.maxMessageSize(),
                 configuration, others, messages, signals,
                 version(request), request.signalsV2(), now);

@@ -3,6 +3,7 @@ package dev.thalweg.server.session;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.session.internal.Replicas;
 import java.util.List;
@@ -56,8 +57,9 @@ final class IncompleteBatch {
         long size = before + BatchAssembler.characters(message);
         heardNanos = receivedNanos;
         if (size > limit) {
-            return new Result.Refused(
-                    new Decision.Reject("The batch has more than " + size + " characters, the limit is " + limit));
+            return new Result.Refused(new Decision.Reject(new Rejection(
+                    "The batch has more than " + size + " characters, the limit is " + limit, null,
+                    Rejection.TOO_LARGE)));
         }
         if (complete != null) {
             return new Result.Complete(complete);

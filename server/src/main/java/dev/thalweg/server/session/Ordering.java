@@ -457,8 +457,8 @@ final class Ordering {
         if (messages.size() > 1 || !messages.isEmpty() && messages.getFirst().type() != MessageType.NOOP) {
             int number = messages.getLast().clientSequenceNumber();
             undecided = new Undecided(round, sender, number, undo);
-            String obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
-            Decision decision = obstacle != null ? new Decision.Defer(obstacle, 1)
+            Decision obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
+            Decision decision = obstacle != null ? obstacle
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
             if (!(decision instanceof Decision.Accept)) {
                 undo.run();

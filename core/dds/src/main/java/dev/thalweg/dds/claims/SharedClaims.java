@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.PendingResults;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The listener of a claim receives exactly one result: immediately if no operation is necessary, otherwise when the
  * operation is sequenced, even after reconnects, or when the channel is closed.
  */
-public final class SharedClaims extends SharedObject<ClaimsOperation, ClaimsEvent> {
+public final class SharedClaims extends SharedObject<ClaimsOperation, ClaimsEvent> implements Coordinating {
     /** The channel type. */
     public static final ChannelType<SharedClaims> TYPE = ChannelType.of("https://thalweg.dev/types/claims", "1",
             (id, replica) -> new SharedClaims(id, new ClaimsKernel(Map.of())),

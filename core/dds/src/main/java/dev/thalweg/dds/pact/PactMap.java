@@ -3,6 +3,7 @@ package dev.thalweg.dds.pact;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.ThrowableCollector;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's PactMap. Values are plain JSON.
  */
-public final class PactMap extends SharedObject<PactOperation, PactEvent> {
+public final class PactMap extends SharedObject<PactOperation, PactEvent> implements Coordinating {
     /** The channel type. */
     public static final ChannelType<PactMap> TYPE = ChannelType.of("https://graph.microsoft.com/types/pact-map", "0.1",
             (id, replica) -> new PactMap(id, new PactKernel(new LinkedHashMap<>())),

@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.PendingResults;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's ConsensusQueue.
  */
-public final class ConsensusQueue extends SharedObject<QueueOperation, QueueEvent> {
+public final class ConsensusQueue extends SharedObject<QueueOperation, QueueEvent> implements Coordinating {
     /** The channel type. */
     public static final ChannelType<ConsensusQueue> TYPE = ChannelType.of(
             "https://graph.microsoft.com/types/consensus-queue", "0.1",

@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.PendingResults;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.register.RegisterKernel.Register;
 import dev.thalweg.dds.register.RegisterKernel.Version;
 import dev.thalweg.json.JsonValue;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's ConsensusRegisterCollection.
  */
-public final class ConsensusRegisterCollection extends SharedObject<RegisterOperation, RegisterEvent> {
+public final class ConsensusRegisterCollection extends SharedObject<RegisterOperation, RegisterEvent>
+        implements Coordinating {
     /** The channel type. */
     public static final ChannelType<ConsensusRegisterCollection> TYPE = ChannelType.of(
             "https://graph.microsoft.com/types/consensus-register-collection", "0.1",

@@ -3,6 +3,7 @@ package dev.thalweg.dds.tasks;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.platform.ThrowableCollector;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's TaskManager. A task is identified by any string and does not have to be created.
  */
-public final class TaskManager extends SharedObject<TaskOperation, TaskEvent> {
+public final class TaskManager extends SharedObject<TaskOperation, TaskEvent> implements Coordinating {
     /** The channel type. */
     public static final ChannelType<TaskManager> TYPE = ChannelType.of("https://graph.microsoft.com/types/task-manager",
             "0.1",

@@ -14,6 +14,8 @@ public record Rejection(String reason, @Nullable String field, @Nullable String 
     public static final String INVALID_VALUE = "invalid-value";
     /** The code for an edit whose rule needs an older value that the type cannot read. */
     public static final String UNREADABLE_VALUE = "unreadable-value";
+    /** The code for a batch that exceeds the service's limit. */
+    public static final String TOO_LARGE = "batch-too-large";
 
     /** Returns one that has only a reason. */
     public static Rejection of(String reason) {

@@ -1,0 +1,102 @@
+package dev.thalweg.container;
+
+import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.container.internal.RejectedEdits;
+import dev.thalweg.driver.DocumentService;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.internal.WriteScopes;
+
+/** A draft from its opening until it is merged or closed. */
+final class OpenDraft implements Mergeable {
+    /* The longest delay that browsers support, about 24 days. */
+    private static final double FOREVER_MILLIS = Integer.MAX_VALUE;
+
+    private final Container container;
+    private final DraftService service;
+    private final int point;
+
+    private OpenDraft(Container container, DraftService service) {
+        this.container = container;
+        this.service = service;
+        point = container.sequenceNumber();
+        container.draft = true;
+        Subscription unused = container.subscribe(event -> {
+            DraftMerge merge = service.merge;
+            if (merge != null) {
+                merge.on(event);
+            }
+        });
+        // The application has discarded a deferred batch.
+        Subscription unusedRejections = container.onRejectedEdit(edit -> {
+            DraftMerge merge = service.merge;
+            if (merge != null) {
+                merge.fail(RejectedEdits.failure(edit));
+            }
+        });
+    }
+
+    /** Opens a state of a document. */
+    static void open(ContainerServices services, DocumentService document, EarlierVersion state, ContainerSchema schema,
+            Outcome<Mergeable> outcome) {
+        DraftService service = new DraftService(state, document);
+        ContainerOptions usual = services.options();
+        // Without the leave of its previous connection, a merge cannot know whether that will store the batch.
+        ContainerOptions options = new ContainerOptions(usual.initialBackoffMillis(), usual.maximumBackoffMillis(),
+                usual.stableAfterMillis(), usual.connectWaitMillis(), usual.noopDelayMillis(), usual.noopCount(),
+                FOREVER_MILLIS, usual.summaryWaitMillis(), usual.loadAttempts(), usual.maxMessageSize());
+        Container.load(new ContainerServices(DocumentVersions.only(services, service), services.timers(),
+                services.ids(), services.types(), options, services.client()), document.documentId(), schema,
+                Outcome.then(outcome, container -> {
+                    container.disconnect();
+                    container.connection.setReadOnly(document.isReadOnly());
+                    new OpenDraft(container, service).anchor(document, outcome);
+                }));
+    }
+
+    /*
+     * A container that has processed no message recognizes its history by the latest summary. A draft may begin at an
+     * earlier one, or be merged after the next one, so it needs the last message that its summary covers.
+     */
+    private void anchor(DocumentService document, Outcome<Mergeable> outcome) {
+        if (point == 0 || container.history.last() != null) {
+            outcome.succeeded(this);
+            return;
+        }
+        document.deltas(point - 1, point + 1, Outcome.then(outcome, messages -> {
+            if (!messages.isEmpty() && messages.get(0).sequenceNumber() == point) {
+                container.history.processed(messages.get(0));
+            }
+            outcome.succeeded(this);
+        }));
+    }
+
+    /** Returns whether the document lacks an initial object that the client would add when it opens the document. */
+    static boolean lacksParts(Container container) {
+        for (String key : container.initial.missing()) {
+            if (container.writable() && WriteScopes.allowAdding(container.connection.scopes, key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Container container() {
+        return container;
+    }
+
+    @Override
+    public boolean merging() {
+        return container.merging;
+    }
+
+    @Override
+    public void merge(boolean ifUnchanged, Outcome<Integer> outcome) {
+        if (container.disposed() || container.merging || container.transaction() != 0) {
+            throw new IllegalStateException("the draft cannot be merged: " + (container.disposed() ? "it is closed"
+                    : container.merging ? "it is being merged already" : "a transaction is running"));
+        }
+        new DraftMerge(container, service, point, ifUnchanged, outcome).start();
+    }
+}
