@@ -43,6 +43,7 @@ final class DocumentOpener {
 
     private final JvmPlatform platform;
     private final ClientSettings settings;
+    private final KeptStates states;
     private final List<SharedDocument<?>> documents = new ArrayList<>();
     private final Map<Path, TextFolder> folders = new HashMap<>();
     private final IdentityHashMap<BlockingJournal, TextFolder> journals = new IdentityHashMap<>();
@@ -53,6 +54,7 @@ final class DocumentOpener {
     DocumentOpener(JvmPlatform platform, ClientSettings settings) {
         this.platform = platform;
         this.settings = settings;
+        states = new KeptStates(platform.platform().timers());
     }
 
     /**
@@ -228,14 +230,31 @@ final class DocumentOpener {
     <T, R extends @Nullable Object> CompletableFuture<R> read(String idOrUrl, DocumentType<T> type,
             Function<? super T, ? extends R> reader) {
         DocumentVersions versions = versionsOf(idOrUrl);
+        DocumentUrl url = settings.locate(idOrUrl);
+        KeptStates.Key key = new KeptStates.Key(url.endpoint(), url.documentId(), type.schema(), "");
         CompletableFuture<R> result = platform.future();
-        return this.<R>ask(result, outcome -> versions.openLatest(type.schema(), Outcome.then(outcome, container -> {
+        return this.<R>ask(result, outcome -> states.read(key, versions, Outcome.then(outcome, container -> {
             try {
                 outcome.succeeded(reader.apply(type.in(container)));
             } catch (Throwable e) {
                 result.completeExceptionally(e);
-            } finally {
-                container.dispose();
+            }
+        })));
+    }
+
+    /** Gives a projection the stored state of a document, without connecting to it. */
+    <T> CompletableFuture<BorrowedState<T>> borrow(String id, DocumentType<T> type, String projection) {
+        // Not located: an id from the service is never a URL.
+        DocumentVersions versions = new DocumentVersions(services(settings.endpoint()), id);
+        KeptStates.Key key = new KeptStates.Key(settings.endpoint(), id, type.schema(), projection);
+        CompletableFuture<BorrowedState<T>> result = platform.future();
+        return ask(result, outcome -> states.take(key, versions, Outcome.then(outcome, state -> {
+            try {
+                outcome.succeeded(
+                        new BorrowedState<>(platform, state.container(), type, () -> states.giveBack(key, state)));
+            } catch (Throwable e) {
+                state.container().dispose();
+                result.completeExceptionally(e);
             }
         })));
     }
@@ -417,6 +436,7 @@ final class DocumentOpener {
     /** Starts to close all documents; returns them. Called on the client's thread. */
     List<SharedDocument<?>> startClosing() {
         closing = true;
+        states.close();
         List<SharedDocument<?>> open = List.copyOf(documents);
         open.forEach(SharedDocument::startClosing);
         return open;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param document read-only and without a connection, or null if it has been deleted
  */
 record ProjectedState<T>(String documentId, int sequenceNumber, Set<String> users,
-        @Nullable SharedDocument<T> document) implements Projection.State<T> {
+        @Nullable BorrowedState<T> document) implements Projection.State<T> {
     @Override
     public boolean deleted() {
         return document == null;
@@ -32,7 +32,7 @@ record ProjectedState<T>(String documentId, int sequenceNumber, Set<String> user
         }
     }
 
-    private SharedDocument<T> existing() {
+    private BorrowedState<T> existing() {
         if (document == null) {
             throw new IllegalStateException("document " + documentId + " has been deleted; check deleted() first");
         }

@@ -243,7 +243,7 @@ public final class RunningProjection implements AutoCloseable {
         }
         if (edits.optionalBool("edited", true)) {
             Set<String> users = Collections.unmodifiableSet(new TreeSet<>(edits.array("users").strings()));
-            try (SharedDocument<T> document = await(documents.openLatest(id, typed.type()), true)) {
+            try (BorrowedState<T> document = await(documents.borrow(id, typed.type(), name()), true)) {
                 typed.handler().project(new ProjectedState<>(id, document.sequenceNumber(), users, document));
             }
         }

@@ -141,6 +141,13 @@ final class DeltaManager {
         drain();
     }
 
+    /** Processes the next message without a connection. The caller has checked that it continues the history. */
+    void receiveChecked(SequencedMessage message) {
+        if (!stopped) {
+            process(message);
+        }
+    }
+
     /** Called before {@link #catchUp} for a new connection, which may lead to another document than earlier requests. */
     void connected(String clientId) {
         joining = true;

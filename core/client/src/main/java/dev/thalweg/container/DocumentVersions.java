@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.LatestState;
 import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
@@ -61,6 +62,15 @@ public final class DocumentVersions {
      */
     public void openLatest(ContainerSchema schema, Outcome<Container> outcome) {
         open(new EarlierVersion(services.service().open(documentId), null), schema, outcome);
+    }
+
+    /** Like {@link #openLatest}, for a state that can be brought up to date. Not API. */
+    public void keepLatest(ContainerSchema schema, Outcome<LatestState> outcome) {
+        DocumentService document = services.service().open(documentId);
+        UpdatedContainer state = new UpdatedContainer(document);
+        EarlierVersion latest = new EarlierVersion(document, null);
+        latest.reading = state::receiving;
+        open(latest, schema, Outcome.then(outcome, container -> outcome.succeeded(state.of(container))));
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -28,6 +30,8 @@ final class EarlierVersion implements DocumentService {
     private final @Nullable String version;
     private @Nullable StoredSummary summary;
     private int end;
+    /** Sees the messages that are read for the latest state. */
+    Listener<SequencedMessage> reading = message -> {};
 
     EarlierVersion(DocumentService document, @Nullable String version) {
         this(document, version, -1);
@@ -71,7 +75,10 @@ final class EarlierVersion implements DocumentService {
     @Override
     public void deltas(int from, int to, Outcome<List<SequencedMessage>> outcome) {
         if (version == null) {
-            document.deltas(from, to, outcome);
+            document.deltas(from, to, Outcome.then(outcome, page -> {
+                page.forEach(reading::on);
+                outcome.succeeded(page);
+            }));
         } else if (from >= end) {
             outcome.succeeded(List.of());
         } else {

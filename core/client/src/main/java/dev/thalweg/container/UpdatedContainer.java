@@ -1,0 +1,133 @@
+package dev.thalweg.container;
+
+import dev.thalweg.container.internal.LatestState;
+import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.json.RawJson;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.SequencedMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A container as a {@link LatestState}. */
+/*
+ * Three things show that the service still has the history that was read:
+ * - The latest summary so far is still among its versions. An erasure and a new document with the same id end that.
+ * - It has the last message. A restore from a backup ends that.
+ * - It has the same comments after that summary. The replacement of a user changes these without any new message.
+ */
+final class UpdatedContainer implements LatestState {
+    /* After more new summaries than this, loading the latest one is faster than applying the messages. */
+    private static final int MAX_VERSIONS = 4;
+    private static final Failure OTHER_HISTORY = Failure.permanent(Connection.GONE, "the history has changed");
+
+    private final DocumentService service;
+    /* The operations after the summary that may contain a comment, in order. */
+    private final List<SequencedMessage> comments = new ArrayList<>();
+    private @Nullable Container container;
+    private String summary = "";
+    private long bytes;
+
+    UpdatedContainer(DocumentService service) {
+        this.service = service;
+    }
+
+    /** Notes a message that the container receives. */
+    void receiving(SequencedMessage message) {
+        bytes += MemoryEstimate.of(message);
+        RawJson contents = message.contents();
+        if (message.type() == MessageType.OP && contents != null && contents.text().contains("author")
+                && (comments.isEmpty()
+                        || comments.get(comments.size() - 1).sequenceNumber() < message.sequenceNumber())) {
+            comments.add(message);
+        }
+    }
+
+    /** Sets the container when it has been loaded. */
+    UpdatedContainer of(Container loaded) {
+        container = loaded;
+        SummaryBase base = Objects.requireNonNull(loaded.history.base());
+        summary = base.handle();
+        bytes += MemoryEstimate.of(base.tree());
+        return this;
+    }
+
+    @Override
+    public Container container() {
+        return Objects.requireNonNull(container);
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public void update(Outcome<Boolean> outcome) {
+        findSummary(1, outcome);
+    }
+
+    private void findSummary(int count, Outcome<Boolean> outcome) {
+        service.versions(count, Outcome.then(outcome, versions -> {
+            for (SummaryVersion version : versions) {
+                if (version.id().equals(summary)) {
+                    SequencedMessage last = container().history.last();
+                    int first = !comments.isEmpty() ? comments.get(0).sequenceNumber()
+                            : last != null ? last.sequenceNumber() : container().sequenceNumber() + 1;
+                    read(first - 1, 0, versions.get(0), outcome);
+                    return;
+                }
+            }
+            if (count < MAX_VERSIONS) {
+                findSummary(MAX_VERSIONS, outcome);
+            } else {
+                outcome.failed(OTHER_HISTORY);
+            }
+        }));
+    }
+
+    /* `compared` is the number of comments up to `after`. */
+    private void read(int after, int compared, SummaryVersion latest, Outcome<Boolean> outcome) {
+        service.deltas(after, Integer.MAX_VALUE, Outcome.then(outcome, page -> {
+            int position = after;
+            int next = compared;
+            for (SequencedMessage message : page) {
+                if (message.sequenceNumber() != ++position || !process(message)) {
+                    outcome.failed(OTHER_HISTORY);
+                    return;
+                }
+                if (next < comments.size() && comments.get(next).sequenceNumber() == position
+                        && !Objects.equals(comments.get(next++).contents(), message.contents())) {
+                    outcome.failed(OTHER_HISTORY);
+                    return;
+                }
+            }
+            if (!page.isEmpty()) {
+                read(position, next, latest, outcome);
+            } else if (position != container().sequenceNumber() || container().disposed()) {
+                outcome.failed(OTHER_HISTORY);
+            } else {
+                summary = latest.id();
+                Integer covered = latest.sequenceNumber();
+                comments.removeIf(comment -> covered != null && comment.sequenceNumber() <= covered);
+                outcome.succeeded(true);
+            }
+        }));
+    }
+
+    /* Applies a new message. Returns false if a message does not belong to the history of the container. */
+    private boolean process(SequencedMessage message) {
+        Container state = container();
+        if (message.sequenceNumber() > state.sequenceNumber()) {
+            receiving(message);
+            state.deltas.receiveChecked(message);
+            return state.sequenceNumber() == message.sequenceNumber();
+        }
+        SequencedMessage last = state.history.last();
+        return last == null || last.sequenceNumber() != message.sequenceNumber() || History.same(last, message);
+    }
+}

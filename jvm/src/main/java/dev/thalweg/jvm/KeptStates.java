@@ -1,0 +1,157 @@
+package dev.thalweg.jvm;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.DocumentVersions;
+import dev.thalweg.container.internal.LatestState;
+import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.Timers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives reads and projections the stored state of documents. It keeps that of a large one for a while, so that the next
+ * call costs only the messages since. Used on the client's thread.
+ */
+final class KeptStates {
+    /* A smaller document is loaded about as quickly as it is brought up to date. */
+    private static final long MIN_BYTES = 256 * 1024;
+    /* For all clients of the process together. */
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final AtomicLong BYTES = new AtomicLong();
+    private static final double IDLE_MILLIS = 60_000;
+
+    /**
+     * Whose state of which document it is. A projection has its own, which must not change while its handler runs.
+     *
+     * @param projection its name, or empty for reads
+     */
+    record Key(ServiceEndpoint endpoint, String documentId, ContainerSchema schema, String projection) {}
+
+    private record Kept(LatestState state, long bytes, Subscription expiry) {}
+
+    private final Timers timers;
+    /* The least recently used one first. A state that is being updated or used is not here. */
+    private final Map<Key, Kept> kept = new LinkedHashMap<>();
+    /* For the documents that are being read, the reads that have arrived since. */
+    private final Map<Key, List<Outcome<Container>>> waiting = new HashMap<>();
+    private boolean closed;
+
+    KeptStates(Timers timers) {
+        this.timers = timers;
+    }
+
+    /**
+     * Passes a container with all stored edits to a reader, which may use it only during that call. Reads that arrive
+     * while an earlier one waits for the service share the next request.
+     */
+    void read(Key key, DocumentVersions source, Outcome<Container> reader) {
+        List<Outcome<Container>> later = waiting.get(key);
+        if (later == null) {
+            read(key, source, List.of(reader));
+        } else {
+            later.add(reader);
+        }
+    }
+
+    private void read(Key key, DocumentVersions source, List<Outcome<Container>> readers) {
+        List<Outcome<Container>> later = new ArrayList<>();
+        waiting.put(key, later);
+        Outcome<LatestState> outcome = new Outcome<>() {
+            @Override
+            public void succeeded(LatestState state) {
+                readers.forEach(reader -> reader.succeeded(state.container()));
+                giveBack(key, state);
+                proceed();
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                readers.forEach(reader -> reader.failed(failure));
+                proceed();
+            }
+
+            private void proceed() {
+                waiting.remove(key);
+                if (!later.isEmpty()) {
+                    read(key, source, later);
+                }
+            }
+        };
+        try {
+            take(key, source, outcome);
+        } catch (RuntimeException e) {
+            // Later reads must not wait for a request that was never sent.
+            waiting.remove(key);
+            throw e;
+        }
+    }
+
+    /** Gives the caller a state with all stored edits, for itself until it calls {@link #giveBack}. */
+    void take(Key key, DocumentVersions source, Outcome<LatestState> outcome) {
+        LatestState state = remove(key);
+        if (state == null) {
+            source.keepLatest(key.schema(), outcome);
+            return;
+        }
+        state.update(new Outcome<>() {
+            @Override
+            public void succeeded(Boolean done) {
+                outcome.succeeded(state);
+            }
+
+            /* The load reports a missing document or permission in the usual way. */
+            @Override
+            public void failed(Failure failure) {
+                state.container().dispose();
+                source.keepLatest(key.schema(), outcome);
+            }
+        });
+    }
+
+    /** Keeps a state if that is worthwhile and there is room, and otherwise closes it. */
+    void giveBack(Key key, LatestState state) {
+        drop(key);
+        long bytes = state.bytes();
+        if (closed || bytes < MIN_BYTES || bytes > MAX_BYTES || state.container().disposed()) {
+            state.container().dispose();
+            return;
+        }
+        kept.put(key, new Kept(state, bytes, timers.schedule(IDLE_MILLIS, () -> drop(key))));
+        BYTES.addAndGet(bytes);
+        while (BYTES.get() > MAX_BYTES && !kept.isEmpty()) {
+            drop(kept.keySet().iterator().next());
+        }
+    }
+
+    /** Closes all states, now or when they are given back. */
+    void close() {
+        closed = true;
+        List.copyOf(kept.keySet()).forEach(this::drop);
+    }
+
+    private void drop(Key key) {
+        LatestState state = remove(key);
+        if (state != null) {
+            state.container().dispose();
+        }
+    }
+
+    private @Nullable LatestState remove(Key key) {
+        Kept entry = kept.remove(key);
+        if (entry == null) {
+            return null;
+        }
+        entry.expiry().cancel();
+        BYTES.addAndGet(-entry.bytes());
+        return entry.state();
+    }
+}
