@@ -6,10 +6,9 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Writes to the store, in the order in which writes are submitted (group commit). */
@@ -17,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A durable store has one writer thread. While it waits for the disk, writes of all documents are collected for the
  * next transaction, so that durability costs one sync per group and not per operation. A group fails as a whole. It is
  * then written in halves, and these again, so that only the document with the invalid write receives an error. An
- * in-memory store needs no groups; the caller writes to it directly.
+ * in-memory store needs no groups; the caller writes to it directly. So does a caller that may block, while the store is
+ * idle: waking the writer thread would take longer than the rest of a keystroke. There is one write at a time.
  */
 public final class Committer {
     /** Receives the result of a write, once, on the writing thread. */
@@ -27,16 +27,19 @@ public final class Committer {
         void done(@Nullable StoreException failure);
     }
 
-    private record Job(@Nullable StoreWrite write, Completion completion) {}
+    private record Job(StoreWrite write, Completion completion) {}
 
     private static final int MAX_GROUP = 4096;
 
     private final DocumentStore store;
-    private final BlockingQueue<Job> queue = new LinkedBlockingQueue<>();
+    /* Its monitor also guards `writing` and `stopping`. */
+    private final ArrayDeque<Job> queue = new ArrayDeque<>();
     private final @Nullable Thread thread;
     private final ServerMonitor monitor;
     private final TenantUsage usage;
     private final RecentMessages recent;
+    private boolean writing;
+    private boolean stopping;
 
     /** Starts the writer thread if the store is durable. */
     public Committer(DocumentStore store) {
@@ -88,8 +91,43 @@ public final class Committer {
     public void submit(StoreWrite write, Completion completion) {
         if (thread == null) {
             write(List.of(new Job(write, completion)));
-        } else {
+            return;
+        }
+        synchronized (queue) {
             queue.add(new Job(write, completion));
+            if (!writing) {
+                queue.notifyAll();
+            }
+        }
+    }
+
+    /** Does the same, and makes the write on the caller's thread if the store is idle. So it may block. */
+    void submitOrWrite(StoreWrite write, Completion completion) {
+        if (thread == null || !beginIfIdle()) {
+            submit(write, completion);
+            return;
+        }
+        try {
+            write(List.of(new Job(write, completion)));
+        } finally {
+            written();
+        }
+    }
+
+    private boolean beginIfIdle() {
+        synchronized (queue) {
+            boolean idle = !writing && !stopping && queue.isEmpty();
+            writing |= idle;
+            return idle;
+        }
+    }
+
+    private void written() {
+        synchronized (queue) {
+            writing = false;
+            if (stopping || !queue.isEmpty()) {
+                queue.notifyAll();
+            }
         }
     }
 
@@ -100,8 +138,10 @@ public final class Committer {
      */
     public boolean stop(long millis) throws InterruptedException {
         if (thread != null) {
-            queue.add(new Job(null, failure -> {
-            }));
+            synchronized (queue) {
+                stopping = true;
+                queue.notifyAll();
+            }
             thread.join(millis);
             return !thread.isAlive();
         }
@@ -109,19 +149,28 @@ public final class Committer {
     }
 
     private void work() {
-        List<Job> group = new ArrayList<>();
-        boolean open = true;
-        while (open) {
-            try {
-                group.add(queue.take());
-            } catch (InterruptedException e) {
-                // Only stop() may end this thread.
-                continue;
-            }
-            queue.drainTo(group, MAX_GROUP - 1);
-            open = !group.removeIf(job -> job.write == null);
+        for (List<Job> group = take(); !group.isEmpty(); group = take()) {
             write(group);
-            group.clear();
+            written();
+        }
+    }
+
+    /* Waits for the next group, which is empty at the end. */
+    private List<Job> take() {
+        synchronized (queue) {
+            while (writing || queue.isEmpty() && !stopping) {
+                try {
+                    queue.wait();
+                } catch (InterruptedException e) {
+                    // Only stop() may end this thread.
+                }
+            }
+            List<Job> group = new ArrayList<>();
+            while (!queue.isEmpty() && group.size() < MAX_GROUP) {
+                group.add(queue.remove());
+            }
+            writing = true;
+            return group;
         }
     }
 
@@ -141,12 +190,7 @@ public final class Committer {
     private @Nullable StoreException attempt(List<Job> group) {
         List<StoreWrite> writes = new ArrayList<>(group.size());
         for (Job job : group) {
-            if (job.write != null) {
-                writes.add(job.write);
-            }
-        }
-        if (writes.isEmpty()) {
-            return null;
+            writes.add(job.write);
         }
         long start = System.nanoTime();
         StoreException failure = null;

@@ -126,6 +126,11 @@ final class DocumentSession implements Ordering.Results {
         members.put(member.clientId(), member);
         fanout.add(peer);
         backpressure.join(peer);
+        if (evictionTimer != null) {
+            evictionTimer.cancel();
+            evictionTimer = null;
+        }
+        context.monitor().joined(key, member.clientId(), client);
         Seat seat = new Seat(this, member);
         peer.loop().run(() -> {
             peer.onCongestion(begun -> loop.run(() -> {
@@ -136,15 +141,14 @@ final class DocumentSession implements Ordering.Results {
             newcomer.connected(seat);
             peer.send(success);
         });
-        context.monitor().joined(key, member.clientId(), client);
+        if (!members.containsKey(member.clientId())) {
+            // Its connection was closed while it waited. A join would have no leave.
+            return;
+        }
         tell(Signal.join(member.clientId(), client));
         if (client.mode() == ConnectionMode.WRITE) {
             ordering.join(member, newcomer.claims());
             armIdle();
-        }
-        if (evictionTimer != null) {
-            evictionTimer.cancel();
-            evictionTimer = null;
         }
     }
 
@@ -364,7 +368,7 @@ final class DocumentSession implements Ordering.Results {
     }
 
     private void finishIfIdle() {
-        if (stopped != null && !over && !proposals.busy() && ordering.idle()) {
+        if (stopped != null && !over && !proposals.busy() && !summaries.storing() && ordering.idle()) {
             stopped.run();
         }
     }

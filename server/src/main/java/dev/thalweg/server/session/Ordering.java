@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,7 +230,12 @@ final class Ordering {
 
     /** Runs a task, and completes a future on its thread. That fails if the session ends before. */
     <T extends @Nullable Object> void run(DocumentTask<T> task, CompletableFuture<T> result) {
-        add(new Step(round -> new Running(round).run(task, result), 0, result));
+        runInRound(round -> task, result);
+    }
+
+    /** Does the same for a task that adds messages to its round. */
+    <T extends @Nullable Object> void runInRound(Function<Round, DocumentTask<T>> task, CompletableFuture<T> result) {
+        add(new Step(round -> new Running(round).run(task.apply(round), result), 0, result));
     }
 
     /** Returns the number of characters that wait for a round. */
@@ -245,10 +251,8 @@ final class Ordering {
     /** Drops the waiting steps, and calls back when no write is pending, after which another session may read the log. */
     void close(Runnable done) {
         closed = true;
-        for (Subscription timer : new Subscription[] {checkTimer, batchTimer}) {
-            if (timer != null && !running) {
-                timer.cancel();
-            }
+        if (batchTimer != null && !running) {
+            batchTimer.cancel();
         }
         for (Step step = steps.poll(); step != null; step = steps.poll()) {
             drop(step);
@@ -297,6 +301,11 @@ final class Ordering {
 
     private void finished(Round round, @Nullable StoreException failure, @Nullable Throwable crash) {
         running = false;
+        if (checkTimer != null) {
+            // It would wake the loop for nothing.
+            checkTimer.cancel();
+            checkTimer = null;
+        }
         if (whenClosed != null) {
             close(whenClosed);
         } else if (crash != null) {
@@ -385,7 +394,7 @@ final class Ordering {
             checkpoint = lock.checkpoint(sequencer);
             sinceCheckpoint = 0;
         }
-        context.committer().submit(new StoreWrite.Append(key, batch.messages(), checkpoint, batch.ref()),
+        context.committer().submitOrWrite(new StoreWrite.Append(key, batch.messages(), checkpoint, batch.ref()),
                 failure -> loop.execute(() -> finished(round, failure, null)));
     }
 
@@ -539,7 +548,9 @@ final class Ordering {
 
         @Override
         public SummaryResult summarize() throws StoreException, ProtocolException {
-            return new OwnSummary(context, this, round).write();
+            OwnSummary summary = new OwnSummary(context, key);
+            SummaryResult obstacle = summary.capture(this);
+            return obstacle != null ? obstacle : summary.write(round);
         }
 
         @Override

@@ -14,7 +14,6 @@ import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
@@ -25,12 +24,15 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
+import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -38,28 +40,38 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one summary from the replica, in a task of the document. Blocks. */
+/** One summary from the replica. Its methods block, and are called one after another. */
 /*
  * Clients learn the parent of their next summary from a proposal and its acknowledgement, and Fluid's clients accept a
- * proposal only from a member of the quorum. So the service joins, proposes, acknowledges and leaves. These four messages
- * are one write, and nothing is sequenced between the summarized state and them.
+ * proposal only from a member of the quorum. So the service joins, proposes, acknowledges and leaves.
+ *
+ * With write(), these four messages are one write, and nothing is sequenced between the summarized state and them. With
+ * join(), store() and finish(), edits continue while the objects are stored. The service's membership then keeps the
+ * minimum sequence number from passing the summarized state, as that of a client which writes a summary does.
  */
 final class OwnSummary {
     private static final Client CLIENT = ContainerServices.SUMMARIZER
             .granted(JsonObject.of("id", JsonValue.of("thalweg-service")), Scopes.ALL);
     /* The folders of the root whose entries the writer looks at. */
     private static final Set<String> OPENED = Set.of(SummaryCheck.CHANNELS, "gc");
+    /* Of an entry of a stored folder, besides its name. */
+    private static final int ENTRY_BYTES = 27;
+
+    /** @param reference the sequence number of the summarized state */
+    private record Captured(Version parent, SummaryNode.Tree tree, int reference) {}
+
+    private record Stored(RawJson proposal, SummaryVerdict verdict) {}
 
     private final SessionContext context;
-    private final OpenDocument document;
-    private final Ordering.Round round;
     private final DocumentKey key;
+    private final String clientId = UUID.randomUUID().toString();
+    private @Nullable Captured captured;
+    private @Nullable Stored stored;
+    private String refusal = "it was not stored";
 
-    OwnSummary(SessionContext context, OpenDocument document, Ordering.Round round) {
+    OwnSummary(SessionContext context, DocumentKey key) {
         this.context = context;
-        this.document = document;
-        this.round = round;
-        key = document.key();
+        this.key = key;
     }
 
     /** Returns why the service cannot summarize a document until a client has done so, or null if it can. */
@@ -74,7 +86,9 @@ final class OwnSummary {
         return replica == null ? document.unreadable() : replica.summaries().unreadable();
     }
 
-    SummaryResult write() throws StoreException, ProtocolException {
+    /** Copies what has changed from the replica, in a task. Returns why there is no summary, or null if there is one. */
+    @Nullable
+    SummaryResult capture(OpenDocument document) throws StoreException, ProtocolException {
         Version latest = Version.latest(context.replicas().store(), key);
         String unreadable = latest == null ? "it has no summary" : unreadable(document, latest);
         if (latest == null || unreadable != null) {
@@ -86,52 +100,107 @@ final class OwnSummary {
         if (notNow != null) {
             return new SummaryResult.Postponed(notNow);
         }
+        SummaryStore objects = new SummaryStore(new StagedObjects(context.replicas().store(), key));
+        captured = new Captured(latest, replica.write(latest.sequenceNumber(), outline(objects, latest)),
+                document.sequenceNumber());
+        return null;
+    }
+
+    /** Returns about how many bytes it adds to the store, before compression. */
+    long bytes() {
+        return bytes(Objects.requireNonNull(captured).tree());
+    }
+
+    private static long bytes(SummaryNode.Tree tree) {
+        long bytes = 0;
+        for (Map.Entry<String, SummaryNode> entry : tree.entries().entrySet()) {
+            bytes += ENTRY_BYTES + entry.getKey().length() + (entry.getValue() instanceof SummaryNode.Tree folder
+                    ? bytes(folder) : entry.getValue() instanceof SummaryNode.Blob blob ? blob.content().length() : 0);
+        }
+        return bytes;
+    }
+
+    /** Does all the rest in the round in which it was captured. */
+    SummaryResult write(Ordering.Round round) throws ProtocolException {
+        store(round.now);
+        if (stored == null) {
+            return new SummaryResult.Postponed(refusal);
+        }
+        join(round);
+        return finish(round);
+    }
+
+    /** Joins the quorum, in the round in which it was captured. */
+    void join(Ordering.Round round) {
+        round.append(round.sequencer().join(clientId, CLIENT, round.now));
+    }
+
+    /** Stores its objects, on any thread. */
+    void store(double now) throws ProtocolException {
+        Captured state = Objects.requireNonNull(captured);
+        String parent = state.parent().id();
         StagedObjects staged = new StagedObjects(context.replicas().store(), key);
-        SummaryStore objects = new SummaryStore(staged);
-        String tree = objects.write(replica.write(latest.sequenceNumber(), outline(objects, latest)), latest.id());
-        int reference = document.sequenceNumber();
-        RawJson contents = RawJson.of(new JsonString(MessageBody.summarizeContents(new MessageBody.Summarize(tree,
-                latest.id(), "Summary @" + reference, List.of(latest.id()))).toJson()));
-        String clientId = UUID.randomUUID().toString();
-        // It follows the join.
-        SequencedMessage expected = new SequencedMessage(clientId, reference + 2, 0, 1, reference,
-                MessageType.SUMMARIZE, contents, null, null, null, round.now);
-        SummaryVerdict verdict = context.summaries().judge(key, staged, expected, round.now);
+        String tree = new SummaryStore(staged).write(state.tree(), parent);
+        RawJson contents = RawJson.of(new JsonString(MessageBody.summarizeContents(
+                new MessageBody.Summarize(tree, parent, "Summary @" + state.reference(), List.of(parent))).toJson()));
+        // The commit does not depend on the messages that may come between the join and this one.
+        SequencedMessage expected = new SequencedMessage(clientId, state.reference() + 2, 0, 1, state.reference(),
+                MessageType.SUMMARIZE, contents, null, null, null, now);
+        SummaryVerdict verdict = context.summaries().judge(key, staged, expected, now);
         if (verdict.commit() != null) {
             String failure = store(verdict.objects());
             if (failure != null) {
-                return new SummaryResult.Postponed(failure);
+                refusal = failure;
+                return;
             }
             verdict = context.summaries().confirm(key, expected, verdict);
         }
-        String refusal = verdict.commit() == null ? verdict.answer().contents().toJson()
-                : sequence(clientId, expected, verdict);
-        return refusal != null ? new SummaryResult.Postponed(refusal)
-                : new SummaryResult.Written(verdict.objects().stream().mapToLong(each -> each.body().length).sum());
+        if (verdict.commit() == null) {
+            refusal = verdict.answer().contents().toJson();
+        } else {
+            stored = new Stored(contents, verdict);
+        }
     }
 
-    private @Nullable String sequence(String clientId, SequencedMessage expected, SummaryVerdict verdict) {
-        Sequencer sequencer = round.sequencer();
-        round.append(sequencer.join(clientId, CLIENT, round.now));
-        Ticket ticket = sequencer.ticket(clientId, new DocumentMessage(1, expected.referenceSequenceNumber(),
-                MessageType.SUMMARIZE, expected.contents(), null, null), round.now);
-        if (ticket instanceof Ticket.Sequenced proposal) {
-            round.append(proposal.message());
-            round.answer(proposal.message(), verdict);
-        }
-        round.append(sequencer.leave(clientId, round.now));
+    /** Makes it the latest summary if it was stored, and leaves the quorum in any case. */
+    SummaryResult finish(Ordering.Round round) {
+        SummaryResult result = stored == null ? new SummaryResult.Postponed(refusal) : propose(round, stored);
+        round.append(round.sequencer().leave(clientId, round.now));
         round.checkpoint = true;
-        return ticket instanceof Ticket.Refused refused ? refused.nack().message() : null;
+        return result;
+    }
+
+    private SummaryResult propose(Ordering.Round round, Stored summary) {
+        SummaryVerdict verdict = summary.verdict();
+        String commit = Objects.requireNonNull(verdict.commit());
+        Ticket ticket = round.sequencer().ticket(clientId, new DocumentMessage(1,
+                Objects.requireNonNull(captured).reference(), MessageType.SUMMARIZE, summary.proposal(), null, null),
+                round.now);
+        if (!(ticket instanceof Ticket.Sequenced proposal)) {
+            return new SummaryResult.Postponed(
+                    ticket instanceof Ticket.Refused refused ? refused.nack().message() : "it was not sequenced");
+        }
+        round.append(proposal.message());
+        round.answer(proposal.message(), new SummaryVerdict(
+                new Scribe.Answer(MessageType.SUMMARY_ACK, MessageBody
+                        .summaryAckContents(new MessageBody.SummaryAck(commit, proposal.message().sequenceNumber()))),
+                commit, verdict.parent(), verdict.objects()));
+        return commit.equals(round.batch.ref())
+                ? new SummaryResult.Written(verdict.objects().stream().mapToLong(each -> each.body().length).sum())
+                : new SummaryResult.Postponed("another summary was accepted meanwhile");
     }
 
     /* Returns why the objects were not stored, or null. */
     private @Nullable String store(List<GitObject> objects) {
         SummaryControl.Times times = context.replicas().summaries().times();
         long millis = times == null ? context.replicas().limits().get(Limit.SUMMARY_TIME) : times.waitMillis();
-        CompletableFuture<@Nullable String> stored = new CompletableFuture<>();
+        if (context.replicas().store().durable()) {
+            objects.forEach(ObjectRow::prepare);
+        }
+        CompletableFuture<@Nullable String> written = new CompletableFuture<>();
         context.committer().submit(new StoreWrite.Put(key, objects),
-                failure -> stored.complete(failure == null ? null : failure.reason()));
-        return stored.completeOnTimeout("it was not stored within " + millis + " ms", millis, TimeUnit.MILLISECONDS)
+                failure -> written.complete(failure == null ? null : failure.reason()));
+        return written.completeOnTimeout("it was not stored within " + millis + " ms", millis, TimeUnit.MILLISECONDS)
                 .join();
     }
 

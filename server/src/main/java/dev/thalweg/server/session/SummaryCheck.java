@@ -7,6 +7,7 @@ import dev.thalweg.container.internal.ReplicaSummaries.Part;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
@@ -94,11 +95,14 @@ final class SummaryCheck {
             }
         }
         try {
-            Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
-                    new StoredSummary(commit, objects.readWithoutAttachments(only(expected.parts()))),
-                    replicas.maxBytes(), new HashMap<>()));
-            replicas.follow(key, loaded, expected.sequenceNumber());
-            return loaded.summaries().difference(expected);
+            String tree = only(expected.parts());
+            return replicas.loads().<@Nullable String, RuntimeException>run(Loads.Purpose.READING, key, load -> {
+                Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
+                        new StoredSummary(commit, load.counting(objects.objects()).readWithoutAttachments(tree)),
+                        replicas.maxBytes(), new HashMap<>()));
+                replicas.follow(load, key, loaded, expected.sequenceNumber());
+                return loaded.summaries().difference(expected);
+            });
         } catch (ProtocolException | Replica.TooLarge e) {
             return "it cannot be loaded: " + e.getMessage();
         }

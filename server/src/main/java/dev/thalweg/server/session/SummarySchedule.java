@@ -8,13 +8,17 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.server.session.internal.CollectionControl;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
+import dev.thalweg.server.session.internal.Insertions;
 import dev.thalweg.server.session.internal.SummaryControl;
 import dev.thalweg.server.session.internal.SummaryResult;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.LogReader;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,11 @@ final class SummarySchedule {
     private static final int MANY_CHARACTERS = 4 << 20;
     /* A summary is overdue at this multiple of the usual operations, or after this many minutes. */
     private static final int OVERDUE = 10;
+    /* A summary above this size in bytes is left out while it is this many times as large as the insertions before it. */
+    private static final int SMALL_BYTES = 32 * 1024;
+    private static final int OUT_OF_PROPORTION = 8;
+    /* Edits do not wait until the summary of a replica with this estimated memory in bytes is stored. */
+    private static final int LARGE_REPLICA = 256 * 1024;
 
     private final SessionContext context;
     private final SummaryControl control;
@@ -66,6 +75,8 @@ final class SummarySchedule {
     private boolean idleDue;
     /* Also read by tasks: a client can connect while the summary after the last one waits for its turn. */
     private volatile boolean withoutClients;
+    /* Set by a task, before its round is written. */
+    private volatile boolean storing;
     private boolean closed;
     private @Nullable Subscription minuteTimer;
     private @Nullable Subscription idleTimer;
@@ -148,6 +159,11 @@ final class SummarySchedule {
         return running || idleTimer != null;
     }
 
+    /** Returns whether the objects of a summary are being stored, and the step that ends it has not been added yet. */
+    boolean storing() {
+        return storing;
+    }
+
     /** Starts no further summary. */
     void close() {
         closed = true;
@@ -197,15 +213,24 @@ final class SummarySchedule {
         if (reason != Reason.CHECK) {
             nextAttempt = operations + Math.min(times.operations(), CHECK_OPERATIONS);
         }
+        boolean optional = operations < (long) OVERDUE * times.operations();
         CompletableFuture<@Nullable SummaryResult> result = new CompletableFuture<>();
         var unused = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(outcome, failure)));
-        ordering.<@Nullable SummaryResult>run(document -> attempt(document, reason), result);
+        CompletableFuture<Boolean> task = new CompletableFuture<>();
+        var unusedFailure = task.exceptionally(result::completeExceptionally);
+        ordering.runInRound(round -> document -> attempt(document, round, reason, optional, result), task);
     }
 
     private void finished(@Nullable SummaryResult result, @Nullable Throwable failure) {
         running = false;
         switch (result) {
             case SummaryResult.Written written -> lastBytes = written.bytes();
+            case SummaryResult.Unneeded unneeded -> {
+                // Time alone changes nothing about that.
+                lastBytes = unneeded.bytes();
+                minutes = 0;
+                cancelMinute();
+            }
             case SummaryResult.Postponed postponed -> log(postponed.reason());
             case SummaryResult.Unreadable refused -> {
                 log(refused.reason());
@@ -248,12 +273,12 @@ final class SummarySchedule {
 
     // ---- in a task
 
-    /* Returns null if there was nothing to do. */
-    private @Nullable SummaryResult attempt(OpenDocument document, Reason reason)
-            throws StoreException, ProtocolException {
+    /* Completes the result now or later, with null if there was nothing to do. Returns whether it has done so now. */
+    private boolean attempt(OpenDocument document, Ordering.Round round, Reason reason, boolean optional,
+            CompletableFuture<@Nullable SummaryResult> result) throws StoreException, ProtocolException {
         Version latest = Version.latest(context.replicas().store(), key);
         if (latest == null || latest.id().equals(control.waitsSince(key))) {
-            return null;
+            return result.complete(null);
         }
         CollectionControl collection = context.replicas().collection();
         boolean collects = reason == Reason.IDLE && withoutClients && collection.appliesTo(key);
@@ -261,23 +286,84 @@ final class SummarySchedule {
         if (!context.replicas().editedAfter(key,
                 reason == Reason.IDLE ? latest.state().minimumSequenceNumber() : latest.sequenceNumber())
                 && !(collects && collection.due(key, latest, context.now()))) {
-            return null;
+            return result.complete(null);
         }
         String refusal = OwnSummary.unreadable(document, latest);
         if (refusal != null) {
             control.unreadable(key, latest.id(), refusal);
-            return new SummaryResult.Unreadable(refusal);
+            return result.complete(new SummaryResult.Unreadable(refusal));
         }
         if (collects) {
-            return collection.collect(document, context.now());
+            return result.complete(collection.collect(document, context.now()));
         }
-        return reason == Reason.CHECK
-                || reason == Reason.DUE && !control.reserved(key) && hasSummarizer(document.replica()) ? null
-                        : document.summarize();
+        Replica replica = Objects.requireNonNull(document.replica());
+        if (reason == Reason.CHECK || reason == Reason.DUE && !control.reserved(key) && hasSummarizer(replica)) {
+            return result.complete(null);
+        }
+        OwnSummary summary = new OwnSummary(context, key);
+        SummaryResult obstacle = summary.capture(document);
+        if (obstacle != null) {
+            return result.complete(obstacle);
+        }
+        if (optional && deletesNothing(replica, latest) && isOutOfProportion(summary.bytes(), latest)) {
+            return result.complete(new SummaryResult.Unneeded(summary.bytes()));
+        }
+        if (replica.bytes() < LARGE_REPLICA) {
+            return result.complete(summary.write(round));
+        }
+        summary.join(round);
+        storing = true;
+        context.replicas().threads().execute(() -> store(summary, round.now, result));
+        return false;
     }
 
-    private static boolean hasSummarizer(@Nullable Replica replica) {
-        return replica != null && replica.container().quorum().members().values().stream()
+    /*
+     * Without a new summary, deleted content would stay readable for tokens with a limited history, and retention could
+     * delete nothing. The latest one has what was deleted after its minimum sequence number.
+     */
+    private boolean deletesNothing(Replica replica, Version latest) throws StoreException, ProtocolException {
+        return control.keepsHistory() && Insertions.onlyAfter(replica, latest.sequenceNumber())
+                && !context.replicas().edited(key, latest.state().minimumSequenceNumber(), latest.sequenceNumber());
+    }
+
+    /* It reads the log, because earlier sessions may have left out their summaries, too. */
+    private boolean isOutOfProportion(long bytes, Version latest) throws StoreException {
+        if (bytes <= SMALL_BYTES) {
+            return false;
+        }
+        long rest = bytes / OUT_OF_PROPORTION;
+        LogReader log = new LogReader(context.replicas().store(), key, latest.sequenceNumber(), LogReader.END)
+                .firstPage(CHECK_OPERATIONS);
+        for (LoggedMessage message = log.next(); message != null && rest > 0; message = log.next()) {
+            rest -= message.json().length();
+        }
+        return rest > 0;
+    }
+
+    /* On another thread. The service leaves the quorum whatever happens. */
+    private void store(OwnSummary summary, double now, CompletableFuture<@Nullable SummaryResult> result) {
+        Throwable thrown = null;
+        try {
+            summary.store(now);
+        } catch (ProtocolException | RuntimeException | StackOverflowError e) {
+            thrown = e;
+        }
+        Throwable failure = thrown;
+        loop.execute(() -> {
+            storing = false;
+            ordering.add(round -> {
+                SummaryResult outcome = summary.finish(round);
+                if (failure == null) {
+                    result.complete(outcome);
+                } else {
+                    result.completeExceptionally(failure);
+                }
+            });
+        });
+    }
+
+    private static boolean hasSummarizer(Replica replica) {
+        return replica.container().quorum().members().values().stream()
                 .anyMatch(member -> "summarizer".equals(member.client().type()));
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Persists ordered documents. Any thread can read; reads block and return all completed writes. One thread writes, in
- * groups, so that the changes of many documents share one disk sync.
+ * Persists ordered documents. Any thread can read; reads block and return all completed writes. One thread at a time
+ * writes, in groups, so that the changes of many documents share one disk sync.
  */
 public interface DocumentStore extends AutoCloseable {
     /**

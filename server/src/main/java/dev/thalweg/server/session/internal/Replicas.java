@@ -3,7 +3,6 @@ package dev.thalweg.server.session.internal;
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.rules.internal.LastPlaces;
@@ -18,7 +17,6 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.storage.GitCommit;
-import dev.thalweg.storage.SummaryStore;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -40,6 +38,7 @@ public final class Replicas {
     private final ResourceLimits limits;
     private final Executor threads;
     private final long memory;
+    private final Loads loads;
     private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
             .check(batch.client().scopes(), batch.messages(), batch.edit(), batch.unreadable())));
     private final SummaryControl summaries = new SummaryControl();
@@ -56,6 +55,7 @@ public final class Replicas {
         this.limits = limits;
         this.threads = threads;
         collection = new CollectionControl(store);
+        loads = new Loads(store, threads, Runtime.getRuntime().maxMemory());
         memory = limits.get(Limit.REPLICA_MEMORY);
         // A low limit makes replicas leave sooner, but must not switch off the checks.
         maxBytes = Math.max(memory, Limit.REPLICA_MEMORY.defaultValue());
@@ -83,8 +83,13 @@ public final class Replicas {
 
     /** Returns whether the log of a document has an operation after a sequence number. Blocks. */
     public boolean editedAfter(DocumentKey document, int sequenceNumber) throws StoreException, ProtocolException {
+        return edited(document, sequenceNumber, LogReader.END);
+    }
+
+    /** Does the same up to a sequence number, which is inclusive. */
+    public boolean edited(DocumentKey document, int after, int last) throws StoreException, ProtocolException {
         // The first message is usually an operation.
-        LogReader log = new LogReader(store, document, sequenceNumber, LogReader.END).firstPage(16);
+        LogReader log = new LogReader(store, document, after, last).firstPage(16);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             if (!message.shapesQuorum() && message.read().type() == MessageType.OP) {
                 return true;
@@ -101,6 +106,11 @@ public final class Replicas {
     /** Returns the limits of the service. */
     public ResourceLimits limits() {
         return limits;
+    }
+
+    /** Returns what limits the loads of documents. */
+    public Loads loads() {
+        return loads;
     }
 
     /** Returns the threads on which documents order their messages. */
@@ -138,36 +148,42 @@ public final class Replicas {
      * @throws ProtocolException if the service cannot read the document
      */
     public @Nullable Replica read(DocumentKey document) throws StoreException, ProtocolException {
-        return read(document, capacity(document, false), new HashMap<>());
+        return read(document, new HashMap<>(), LogReader.END);
     }
 
-    /** Does the same with a {@link #capacity}, and the {@linkplain Replica.Source users of id sessions} so far. */
+    /**
+     * Does the same for the edits of a document, with a {@link #capacity} and the {@linkplain Replica.Source users of id
+     * sessions} so far.
+     */
     public @Nullable Replica read(DocumentKey document, long capacity, Map<String, String> sessionUsers)
             throws StoreException, ProtocolException {
-        return read(document, capacity, sessionUsers, LogReader.END);
+        return loads.<@Nullable Replica, RuntimeException>run(Loads.Purpose.EDITS, document,
+                load -> read(load, document, capacity, sessionUsers, LogReader.END));
     }
 
     /** Does the same with the latest summary and only the messages up to a sequence number. */
     public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers, int last)
             throws StoreException, ProtocolException {
-        return read(document, capacity(document, false), sessionUsers, last);
+        return loads.<@Nullable Replica, RuntimeException>run(Loads.Purpose.READING, document,
+                load -> read(load, document, capacity(document, false), sessionUsers, last));
     }
 
-    private @Nullable Replica read(DocumentKey document, long capacity, Map<String, String> sessionUsers, int last)
-            throws StoreException, ProtocolException {
+    private @Nullable Replica read(Loads.Load load, DocumentKey document, long capacity,
+            Map<String, String> sessionUsers, int last) throws StoreException, ProtocolException {
         String latest = store.ref(document, document.documentId());
         if (latest == null) {
             return null;
         }
         try {
-            SummaryStore objects = new SummaryStore(new StagedObjects(store, document));
-            if (!(objects.objects().get(latest) instanceof GitCommit commit)) {
+            if (!(store.object(document, latest) instanceof GitCommit commit)) {
                 throw new ProtocolException("the summary " + latest + " is missing");
             }
-            Replica replica = load(new Replica.Source(document.documentId(),
-                    new StoredSummary(latest, objects.readWithoutAttachments(commit.tree())), maxBytes, capacity,
-                    sessionUsers, loaded -> LastPlaces.follow(loaded, summaries.reserved(document))));
-            follow(document, replica, last, capacity);
+            Replica replica = load(new Replica.Source(document.documentId(), load.summary(latest, commit), maxBytes,
+                    capacity, sessionUsers, loaded -> {
+                        LastPlaces.follow(loaded, summaries.reserved(document));
+                        Insertions.follow(loaded);
+                    }));
+            follow(load, document, replica, last, capacity);
             return replica;
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + latest + " of " + document, e);
@@ -186,11 +202,12 @@ public final class Replicas {
     }
 
     /** Applies the stored messages up to a sequence number to a temporary replica. Blocks. */
-    public void follow(DocumentKey document, Replica replica, int last) throws StoreException, ProtocolException {
-        follow(document, replica, last, capacity(document, false));
+    public void follow(Loads.Load load, DocumentKey document, Replica replica, int last)
+            throws StoreException, ProtocolException {
+        follow(load, document, replica, last, capacity(document, false));
     }
 
-    private void follow(DocumentKey document, Replica replica, int last, long capacity)
+    private void follow(Loads.Load load, DocumentKey document, Replica replica, int last, long capacity)
             throws StoreException, ProtocolException {
         // Without this distance, each further operation could cause a measurement.
         long usable = capacity - capacity / 16;
@@ -204,6 +221,7 @@ public final class Replicas {
                 // It has closed the replica, as it closes every client.
                 throw new ProtocolException(problem.reason());
             }
+            load.holds(replica.bytes());
             if (replica.bytes() > capacity && replica.size().measure() > usable) {
                 throw new Replica.TooLarge(replica.bytes(), usable);
             }

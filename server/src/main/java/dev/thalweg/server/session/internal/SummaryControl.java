@@ -31,6 +31,7 @@ public final class SummaryControl {
 
     private final Map<DocumentKey, Waiting> waiting = new ConcurrentHashMap<>();
     private volatile @Nullable Times times;
+    private volatile boolean keepsHistory = true;
     private volatile Predicate<DocumentKey> reserved = document -> false;
 
     /** Starts to write summaries. */
@@ -46,6 +47,16 @@ public final class SummaryControl {
     /** Returns when summaries are written, or null if never. */
     public @Nullable Times times() {
         return times;
+    }
+
+    /** Notes that old operations are deleted, which is possible only if a summary covers them. */
+    public void deleteHistory() {
+        keepsHistory = false;
+    }
+
+    /** Returns whether all operations and summaries are kept. */
+    public boolean keepsHistory() {
+        return keepsHistory;
     }
 
     /** Sets the documents for which no summary of a client is stored. The predicate is called on any thread. */

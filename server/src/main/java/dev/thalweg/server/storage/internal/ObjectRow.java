@@ -7,6 +7,9 @@ import dev.thalweg.storage.ObjectInfo;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /** The columns {@code kind} and {@code bytes} of the table {@code object}, in which an object can be compressed. */
 /*
@@ -25,7 +28,18 @@ public final class ObjectRow {
     /* Shows cheaply that an image or an archive is compressed already. */
     private static final int SAMPLE_BYTES = 4096;
 
+    private static final int MIN_PREPARED = 16 * 1024;
+    /* See prepare(). */
+    private static final Map<GitObject, byte[]> PREPARED = Collections.synchronizedMap(new WeakHashMap<>());
+
     private ObjectRow() {}
+
+    /** Compresses a large object that is about to be written, so that the writes of other documents do not wait for that. */
+    public static void prepare(GitObject object) {
+        if (object.body().length >= MIN_PREPARED) {
+            PREPARED.put(object, smallest(object.body()));
+        }
+    }
 
     /**
      * Sets two parameters to the kind and the bytes of an object.
@@ -35,7 +49,9 @@ public final class ObjectRow {
     public static void bind(PreparedStatement statement, int first, GitObject object, boolean compress)
             throws SQLException {
         byte[] body = object.body();
-        byte[] bytes = compress && !object.kind().equals("commit") ? smallest(body) : body;
+        byte[] prepared = body.length < MIN_PREPARED ? null : PREPARED.remove(object);
+        byte[] bytes = !compress || object.kind().equals("commit") ? body
+                : prepared != null ? prepared : smallest(body);
         statement.setString(first, bytes.length < body.length ? object.kind() + SUFFIX + body.length : object.kind());
         statement.setBytes(first + 1, bytes);
     }

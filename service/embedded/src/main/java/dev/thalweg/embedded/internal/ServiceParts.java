@@ -106,6 +106,7 @@ public final class ServiceParts {
         ThalwegServer server = ThalwegServer.start(settings, store, journals);
         shutdown.add(Part.SERVER, server);
         if (retention != null) {
+            server.replicas().summaries().deleteHistory();
             shutdown.add(Part.RETENTION, Retention.start(store, retention, System::currentTimeMillis, deleted));
         }
         if (collectAfter != null) {

@@ -6,6 +6,7 @@ import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
@@ -31,10 +32,14 @@ record PastStates(Replicas replicas, DocumentKey key) {
     ReplicaPast load(String base, int point, int until) throws StoreException, ProtocolException {
         SummaryStore objects = new SummaryStore(new StagedObjects(replicas.store(), key));
         try {
-            Replica replica = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
-                    new StoredSummary(base, objects.readWithoutAttachments(objects.commit(base).tree())),
-                    replicas.maxBytes(), new HashMap<>()));
-            replicas.follow(key, replica, point);
+            Replica replica = replicas.loads().run(Loads.Purpose.HISTORY, key, load -> {
+                Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
+                        new StoredSummary(base,
+                                load.counting(objects.objects()).readWithoutAttachments(objects.commit(base).tree())),
+                        replicas.maxBytes(), new HashMap<>()));
+                replicas.follow(load, key, loaded, point);
+                return loaded;
+            });
             ReplicaPast past = replica.past();
             String refusal = replica.sequenceNumber() == point ? past.forgetEdits(until)
                     : "the log has a gap after " + replica.sequenceNumber();
