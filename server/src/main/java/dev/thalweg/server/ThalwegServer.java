@@ -134,7 +134,7 @@ public final class ThalwegServer implements AutoCloseable {
         documents = settings.documents().apply(owned);
         StoredDocuments stored = new StoredDocuments(store, committer, clock, recent,
                 settings.limits().getInt(Limit.DELTA_PAGE),
-                RuleCheck.install(settings.rules, replicas, settings.monitor()));
+                RuleCheck.install(settings.rules, replicas, settings.monitor()), replicas.loads());
         ResourceLimits shared = options.tenants().several() ? settings.limits()
                 : settings.limits().with(Limit.TENANT_SHARE, 100);
         List<SharedJournal> opened = new ArrayList<>();

@@ -4,8 +4,10 @@ import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
@@ -15,9 +17,11 @@ import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.http.internal.rest.HistoryLimits;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
@@ -79,9 +83,9 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void latestSummary(Outcome<@Nullable StoredSummary> outcome) {
-        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome, () -> {
+        documents.load(grant, key, timers, outcome, load -> {
             String latest = documents.store().ref(key, key.documentId());
-            return latest == null ? null : summary(latest);
+            return latest == null ? null : summary(load, latest);
         });
     }
 
@@ -102,15 +106,13 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
-        documents.<@Nullable StoredSummary>request(grant, documentId(), timers, outcome,
-                () -> limits().permits(key, scopes(), version) ? summary(version) : null);
+        documents.load(grant, key, timers, outcome,
+                load -> limits().permits(key, scopes(), version) ? summary(load, version) : null);
     }
 
-    private @Nullable StoredSummary summary(String version) throws dev.thalweg.json.ProtocolException {
-        SummaryStore objects = objects();
-        return objects.objects().get(version) instanceof GitCommit commit
-                ? new StoredSummary(version, objects.readWithoutAttachments(commit.tree()))
-                : null;
+    private @Nullable StoredSummary summary(Loads.Load load, String version)
+            throws StoreException, ProtocolException {
+        return objects().objects().get(version) instanceof GitCommit commit ? load.summary(version, commit) : null;
     }
 
     @Override

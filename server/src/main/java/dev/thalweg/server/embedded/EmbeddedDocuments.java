@@ -1,5 +1,6 @@
 package dev.thalweg.server.embedded;
 
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
@@ -20,13 +21,16 @@ import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.session.Loop;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.sync.SyncHost;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDocuments stored, Supplier<Loop> loops,
         Executor threads, ResourceLimits limits) {
+    private static final int DECODING_SECONDS = 5;
+
     /** Returns the documents of a tenant for a client whose thread runs the tasks of {@code timers}. */
     public ServiceFactory open(DocumentAccess access, Timers timers) {
         return new EmbeddedServiceFactory(this, null, new Grant(access, null), new ClientTimers(timers));
@@ -80,6 +86,45 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         } catch (RejectedExecutionException e) {
             timers.schedule(0, () -> outcome.failed(stopped()));
         }
+    }
+
+    /** A request that reads the summary of a document. */
+    @FunctionalInterface
+    interface Loading {
+        @Nullable
+        StoredSummary run(Loads.Load load) throws Refusal, ProtocolException, StoreException;
+    }
+
+    /** Performs a request within the limit of loads. A large one counts until the client has decoded the summary. */
+    void load(Grant grant, DocumentKey key, Timers timers, Outcome<@Nullable StoredSummary> outcome, Loading request) {
+        Loads loads = stored.storage().loads();
+        Loads.Load load = loads.begin(Loads.Purpose.READING, key);
+        Outcome<@Nullable StoredSummary> closing = new Outcome<>() {
+            @Override
+            public void succeeded(@Nullable StoredSummary summary) {
+                try (load) {
+                    outcome.succeeded(summary);
+                }
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                load.close();
+                outcome.failed(failure);
+            }
+        };
+        EmbeddedDocuments.<@Nullable StoredSummary>request(loads.threads(), grant, key.documentId(), timers, closing,
+                () -> {
+                    try {
+                        return load.<@Nullable StoredSummary, Refusal>run(request::run);
+                    } finally {
+                        if (load.isLarge()) {
+                            // The client may have been closed, or its thread may be blocked.
+                            CompletableFuture.delayedExecutor(DECODING_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                                    .execute(load::close);
+                        }
+                    }
+                });
     }
 
     /** Performs a request that needs the scope {@code doc:manage}. */

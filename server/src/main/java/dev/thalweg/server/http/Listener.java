@@ -16,6 +16,7 @@ import dev.thalweg.server.http.internal.connection.ForwardedChannel;
 import dev.thalweg.server.http.internal.connection.NettyLoop;
 import dev.thalweg.server.http.internal.connection.Origins;
 import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.Deflated;
 import dev.thalweg.server.http.internal.rest.Exchange;
 import dev.thalweg.server.http.internal.rest.HealthRoute;
 import dev.thalweg.server.http.internal.rest.Management;
@@ -64,8 +65,6 @@ public final class Listener {
     /* Reading two small files that often costs nothing. */
     private static final int RENEWAL_MILLIS = 2000;
     private static final int POLL_MILLIS = 10;
-    /* Higher levels keep an event loop busy twice as long, and save a few percent. */
-    private static final int GZIP_LEVEL = 5;
 
     private final EventLoops loops;
     private final boolean ownsLoops;
@@ -286,7 +285,7 @@ public final class Listener {
                     .setPerFrameWebSocketCompressionSupported(false).setMaxInitialLineLength(16 * 1024)
                     .setMaxHeaderSize(64 * 1024).setHttp2ClearTextEnabled(false)
                     .setCompressionSupported(true).setCompressionContentSizeThreshold(Exchange.MIN_COMPRESSED)
-                    .addCompressor(StandardCompressionOptions.gzip(GZIP_LEVEL, 15, 8));
+                    .addCompressor(StandardCompressionOptions.gzip(Deflated.LEVEL, 15, 8));
             if (certificate != null) {
                 http.setSsl(true).setKeyCertOptions(certificate).setUseAlpn(true);
                 http.getInitialSettings().setMaxHeaderListSize(http.getMaxHeaderSize());

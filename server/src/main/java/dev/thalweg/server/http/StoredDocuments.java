@@ -7,6 +7,7 @@ import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -28,13 +29,14 @@ public final class StoredDocuments {
      */
     public StoredDocuments(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
             int page) {
-        this(store, committer, clock, recent, page, null);
+        this(store, committer, clock, recent, page, null,
+                new Loads(store, task -> Thread.ofPlatform().daemon().start(task), Runtime.getRuntime().maxMemory()));
     }
 
     /** Creates documents only if rules accept them. Not API. */
     public StoredDocuments(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
-            int page, @Nullable RuleCheck rules) {
-        storage = new DocumentStorage(store, committer, clock, recent, page, rules);
+            int page, @Nullable RuleCheck rules, Loads loads) {
+        storage = new DocumentStorage(store, committer, clock, recent, page, rules, loads);
     }
 
     /** Returns the implementation, which routes and sockets use. Not API. */

@@ -9,6 +9,7 @@ import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -43,6 +44,7 @@ public final class DocumentStorage {
     private final LongSupplier clock;
     private final RecentMessages recent;
     private final HistoryLimits limits;
+    private final Loads loads;
     private final int page;
     private final @Nullable RuleCheck rules;
 
@@ -51,7 +53,8 @@ public final class DocumentStorage {
      * @param page maximum number of messages in one response
      */
     public DocumentStorage(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
-            int page, @Nullable RuleCheck rules) {
+            int page, @Nullable RuleCheck rules, Loads loads) {
+        this.loads = loads;
         this.rules = rules;
         this.recent = recent;
         this.page = page;
@@ -151,6 +154,11 @@ public final class DocumentStorage {
     /** Returns the store, for reading. */
     public DocumentStore store() {
         return store;
+    }
+
+    /** Returns what limits the loads of documents. */
+    public Loads loads() {
+        return loads;
     }
 
     /** Returns what tokens with a limited history may read. */

@@ -1,5 +1,6 @@
 package dev.thalweg.server.http.internal.rest;
 
+import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.quota.Budgets;
@@ -10,6 +11,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +34,7 @@ public final class Exchange {
     private static final int SMALL = 64 * 1024;
     private static final int RETRY_SECONDS = 5;
     /* Vert.x compresses on the event loop, which larger bodies would keep from other connections for too long. */
-    private static final int MAX_COMPRESSED = 4 * 1024 * 1024;
+    private static final int MAX_COMPRESSED_ON_LOOP = 1024 * 1024;
 
     private final Budgets budgets;
     private final HttpServerRequest request;
@@ -152,20 +154,34 @@ public final class Exchange {
         return RestResponse.busy(503, reason + "; try again in " + RETRY_SECONDS + " s", RETRY_SECONDS);
     }
 
-    /** Sends the response. It can be called on any thread. */
+    /** Sends the response. It can be called on any thread, which compresses a large one. */
     public void respond(RestResponse answer) {
-        if (!reserveResponse(answer.body())) {
+        byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
+        Deflated beginning = answer.beginning();
+        boolean gzip = answer.status() == 200 && (beginning != null || text.length > MAX_COMPRESSED_ON_LOOP)
+                && acceptsGzip();
+        if (!gzip && !reserveResponse(text.length + (beginning == null ? 0 : beginning.length()))) {
             return;
         }
-        if (answered.compareAndSet(false, true)) {
-            Buffer body = Buffer.buffer(answer.body());
-            connection.loop().run(() -> send(answer, body));
+        byte[] bytes;
+        if (beginning == null) {
+            bytes = gzip ? Deflated.gzip(new Deflated(text)) : text;
+        } else {
+            bytes = gzip ? Deflated.gzip(beginning, new Deflated(text)) : beginning.inflate(text);
         }
+        if ((!gzip || reserveResponse(bytes.length)) && answered.compareAndSet(false, true)) {
+            Buffer body = Buffer.buffer(bytes);
+            connection.loop().run(() -> send(answer, body, gzip));
+        }
+    }
+
+    private boolean acceptsGzip() {
+        return compressible && Deflated.isAccepted(request.getHeader("accept-encoding"));
     }
 
     /** Sends the response of an endpoint. It can be called on any thread. */
     public void respond(int status, Map<String, List<String>> headers, String text) {
-        if (reserveResponse(text) && answered.compareAndSet(false, true)) {
+        if (reserveResponse(text.length()) && answered.compareAndSet(false, true)) {
             Buffer body = text.isEmpty() ? null : Buffer.buffer(text);
             connection.loop().run(() -> {
                 HttpServerResponse response = response().putHeader("cache-control", "no-store");
@@ -179,8 +195,8 @@ public final class Exchange {
     }
 
     /* Reserves memory for a large response, or rejects the request. */
-    private boolean reserveResponse(String body) {
-        if (body.length() <= Math.max(SMALL, held.get()) || take(body.length())) {
+    private boolean reserveResponse(int length) {
+        if (length <= Math.max(SMALL, held.get()) || take(length)) {
             return true;
         }
         respond(busy("Too many large responses are waiting to be read"));
@@ -201,7 +217,10 @@ public final class Exchange {
     /** Sends a page. It can be called on any thread. */
     public void respond(StaticPages.Page page) {
         if (answered.compareAndSet(false, true)) {
-            connection.loop().run(() -> send(page));
+            boolean gzip = page.bytes().length() > MAX_COMPRESSED_ON_LOOP && acceptsGzip()
+                    && !has(page.tag());
+            Buffer body = gzip ? Buffer.buffer(Deflated.gzip(new Deflated(page.bytes().getBytes()))) : page.bytes();
+            connection.loop().run(() -> send(page, body, gzip));
         }
     }
 
@@ -219,7 +238,7 @@ public final class Exchange {
                 if (request.version() != HttpVersion.HTTP_2) {
                     request.response().putHeader("connection", "close");
                 }
-                send(answer, Buffer.buffer(answer.body()));
+                send(answer, Buffer.buffer(answer.body()), false);
             });
         }
     }
@@ -231,7 +250,7 @@ public final class Exchange {
         }
     }
 
-    private void send(RestResponse answer, Buffer body) {
+    private void send(RestResponse answer, Buffer body, boolean gzip) {
         HttpServerResponse response = response();
         if (answer.retry() > 0) {
             response.putHeader("retry-after", String.valueOf(answer.retry()));
@@ -247,17 +266,17 @@ public final class Exchange {
             }
         }
         response.putHeader("content-type", JSON);
-        end(answer.status(), body);
+        end(answer.status(), body, gzip);
     }
 
-    private void send(StaticPages.Page page) {
+    private void send(StaticPages.Page page, Buffer body, boolean gzip) {
         response().putHeader("cache-control", "no-cache").putHeader("etag", page.tag());
         if (has(page.tag())) {
             end(304, null);
             return;
         }
         request.response().putHeader("content-type", page.type());
-        end(200, page.bytes());
+        end(200, body, gzip);
     }
 
     /** Sends a response with a status and the headers set so far. Called on the connection's loop. */
@@ -281,6 +300,11 @@ public final class Exchange {
     }
 
     private void end(int status, @Nullable Buffer body) {
+        end(status, body, false);
+    }
+
+    /* `gzip` is whether the body is compressed already. */
+    private void end(int status, @Nullable Buffer body, boolean gzip) {
         HttpServerResponse response = request.response();
         if (response.closed() || response.ended()) {
             finish();
@@ -289,7 +313,11 @@ public final class Exchange {
         connection.expectReading();
         boolean closing = "close".equals(response.headers().get("connection"));
         response.setStatusCode(status);
-        chooseEncoding(response, request.method().equals(HttpMethod.HEAD) ? null : body);
+        if (gzip) {
+            response.putHeader("content-encoding", "gzip").headers().add("vary", "accept-encoding");
+        } else {
+            chooseEncoding(response, request.method().equals(HttpMethod.HEAD) ? null : body);
+        }
         if (body != null && request.method().equals(HttpMethod.HEAD)) {
             response.putHeader("content-length", String.valueOf(body.length()));
         }
@@ -311,7 +339,7 @@ public final class Exchange {
     /* Vert.x compresses every response unless it has the encoding "identity", which it then removes. */
     private void chooseEncoding(HttpServerResponse response, @Nullable Buffer body) {
         if (compressible && response.getStatusCode() == 200 && body != null && body.length() >= MIN_COMPRESSED
-                && body.length() <= MAX_COMPRESSED) {
+                && body.length() <= MAX_COMPRESSED_ON_LOOP) {
             response.headers().add("vary", "accept-encoding");
         } else if ((body != null || request.version() == HttpVersion.HTTP_2)
                 && !response.headers().contains("content-encoding")) {

@@ -11,7 +11,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.http.internal.rest.RestRoutes.Handler;
 import dev.thalweg.server.http.internal.route.RouteTable;
@@ -32,6 +31,7 @@ import dev.thalweg.storage.SmallBlobs;
 import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,12 +74,14 @@ final class GitRoutes {
     private final Writes writes;
     private final SummaryRoutes summaries;
     private final DocumentStorage documents;
+    private final Openings openings;
 
     GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents) {
         this.store = store;
         this.writes = writes;
         this.summaries = new SummaryRoutes(store, documents);
         this.documents = documents;
+        openings = new Openings(documents.loads());
     }
 
     private RestResponse readBlob(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
@@ -162,8 +164,8 @@ final class GitRoutes {
         }
         if ("1".equals(call.request().query().get("contents")) && documents.limits().permits(key, scopes, id)
                 && objects.objects().get(id) instanceof GitCommit commit) {
-            return RestResponse.ok("[" + withContents(key, id, commit,
-                    Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1)) + "]");
+            return withContents(key, id, commit,
+                    Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1));
         }
         List<JsonValue> versions = new ArrayList<>();
         while (versions.size() < count) {
@@ -182,26 +184,33 @@ final class GitRoutes {
     }
 
     /* Returns a commit with all that a client needs to open the document: its tree and the messages after it. */
-    private String withContents(DocumentKey key, String id, GitCommit commit, int end)
+    private RestResponse withContents(DocumentKey key, String id, GitCommit commit, int end)
             throws ProtocolException, StoreException {
-        SummaryStore objects = objects(key);
-        SmallBlobs along = new SmallBlobs();
-        List<SummaryStore.Listed> parts = objects.list(commit.tree(), true, along);
-        int last = SummaryRoutes.sequenceNumber(objects, parts);
+        Openings.Beginning beginning = openings.of(key, id, "contents", id.equals(store.ref(key, key.documentId())),
+                objects -> beginning(objects, id, commit));
+        int last = beginning.sequenceNumber();
         // It is read first: messages that are stored meanwhile can only make the list longer.
         DocumentStore.Header header = store.header(key);
-        JsonWriter json = new JsonWriter().beginObject();
+        StringJoiner messages = new StringJoiner(",", ",\"messages\":[", "]");
+        for (LoggedMessage message : documents.messages(key, last, end + 1, FIRST_MESSAGES)) {
+            messages.add(message.json());
+            last = message.sequenceNumber();
+        }
+        return beginning.followedBy(messages + ",\"complete\":"
+                + (header != null && last >= Math.min(end, header.headSequenceNumber())) + "}]");
+    }
+
+    private static Openings.Beginning beginning(SummaryStore objects, String id, GitCommit commit)
+            throws ProtocolException {
+        SmallBlobs along = new SmallBlobs();
+        List<SummaryStore.Listed> parts = objects.list(commit.tree(), true, along);
+        JsonWriter json = new JsonWriter().beginArray().beginObject();
         JsonObject version = GitJson.commit(id, commit);
         for (String name : List.of("url", "sha", "commit", "parents")) {
             json.name(name).value(version.require(name));
         }
-        json.name("contents").value(GitJson.tree(commit.tree(), parts, along)).name("messages").beginArray();
-        for (LoggedMessage message : documents.messages(key, last, end + 1, FIRST_MESSAGES)) {
-            json.raw(new RawJson(message.json()));
-            last = message.sequenceNumber();
-        }
-        return json.endArray().name("complete")
-                .bool(header != null && last >= Math.min(end, header.headSequenceNumber())).endObject().toString();
+        json.name("contents").value(GitJson.tree(commit.tree(), parts, along));
+        return new Openings.Beginning(null, json.toString(), SummaryRoutes.sequenceNumber(objects, parts));
     }
 
     private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {

@@ -14,6 +14,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.session.TenantExecutor;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -80,8 +81,8 @@ public final class History {
         try {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, arguments);
-                case CHANGES -> replay(key, source).changes(arguments);
-                case CHANGES_HTML -> html(replay(key, source), arguments);
+                case CHANGES -> loading(key, source, load -> replay(key, source).changes(arguments));
+                case CHANGES_HTML -> html(loading(key, source, load -> TextChanges.read(replay(key, source), arguments)));
                 case POINT -> Points.answer(source, arguments);
 
                 case VERSIONS -> JsonObject.of("versions", new JsonArray(List.copyOf(source.versions())));
@@ -96,16 +97,15 @@ public final class History {
                 }
 
                 case ERASE -> erasures.erase(key, pointOrLatest(source, arguments));
-                case RESTORE -> restores.answer(caller, replay(key, source).restore(arguments));
+                case RESTORE -> restores.answer(caller,
+                        loading(key, source, load -> replay(key, source).restore(arguments)));
             };
         } catch (HistoryException e) {
             throw refusal(e);
         }
     }
 
-    private static JsonObject html(Replay<StoreException> replay, JsonObject arguments)
-            throws Refusal, ProtocolException, StoreException, HistoryException {
-        TextChanges changes = TextChanges.read(replay, arguments);
+    private static JsonObject html(TextChanges changes) throws Refusal, ProtocolException {
         TextChanges.Writer writer = ServiceLoader.load(TextChanges.Writer.class, History.class.getClassLoader())
                 .findFirst().orElseThrow(() -> new Refusal(501, "This service lacks the library thalweg-richtext"));
         return JsonObject.of("html", JsonValue.of(writer.toHtml(changes)));
@@ -122,6 +122,14 @@ public final class History {
 
     private VersionNames names(DocumentKey key) {
         return new VersionNames(documents, key);
+    }
+
+    private <T> T loading(DocumentKey key, StoredHistory source, Loads.Work<T, HistoryException> work)
+            throws StoreException, ProtocolException, HistoryException {
+        return replicas.loads().<T, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
+            source.readFor(load);
+            return work.run(load);
+        });
     }
 
     private Replay<StoreException> replay(DocumentKey key, StoredHistory source) {

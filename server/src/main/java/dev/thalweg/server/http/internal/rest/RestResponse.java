@@ -13,8 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param tag identifies content that never changes and may be cached forever, or null for content that must not be
  *            cached
  * @param retry seconds after which the client can retry, or 0
+ * @param beginning text that precedes {@code body}, or null
  */
-public record RestResponse(int status, String body, @Nullable String tag, int retry) {
+public record RestResponse(int status, String body, @Nullable String tag, int retry, @Nullable Deflated beginning) {
+    public RestResponse(int status, String body, @Nullable String tag, int retry) {
+        this(status, body, tag, retry, null);
+    }
+
     public RestResponse(int status, String body, @Nullable String tag) {
         this(status, body, tag, 0);
     }

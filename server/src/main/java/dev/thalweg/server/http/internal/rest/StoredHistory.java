@@ -6,6 +6,7 @@ import dev.thalweg.history.internal.HistorySource;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -20,6 +21,7 @@ import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ final class StoredHistory implements HistorySource<StoreException> {
     private final SummaryStore objects;
     private final long started = System.nanoTime();
     private @Nullable List<Base> bases;
+    private Loads.@Nullable Load load;
 
     /** @param permitted the first point that the caller may read, see {@link HistoryLimits} */
     StoredHistory(DocumentStore store, DocumentKey key, DocumentStore.Header header, SummaryChains chains,
@@ -46,6 +49,11 @@ final class StoredHistory implements HistorySource<StoreException> {
         this.header = header;
         this.chains = chains;
         objects = new SummaryStore(new StagedObjects(store, key));
+    }
+
+    /** Sets the load for which summaries are read. */
+    void readFor(Loads.Load current) {
+        load = current;
     }
 
     @Override
@@ -99,7 +107,11 @@ final class StoredHistory implements HistorySource<StoreException> {
     public List<SequencedMessage> messages(int after, int last)
             throws StoreException, ProtocolException, HistoryException {
         requireTime();
-        return read(new LogReader(store, key, after, last).nextPage());
+        List<LoggedMessage> page = new LogReader(store, key, after, last).nextPage();
+        if (load != null) {
+            load.read(page.stream().mapToLong(message -> message.json().length()).sum());
+        }
+        return read(page);
     }
 
     @Override
@@ -134,8 +146,8 @@ final class StoredHistory implements HistorySource<StoreException> {
     }
 
     @Override
-    public StoredSummary summary(String commit) throws ProtocolException {
-        return new StoredSummary(commit, objects.readWithoutAttachments(objects.commit(commit).tree()));
+    public StoredSummary summary(String commit) throws StoreException, ProtocolException {
+        return Objects.requireNonNull(load, "a summary is read outside a load").summary(commit, commit(commit));
     }
 
     /** Throws if the time of the request is over. */
