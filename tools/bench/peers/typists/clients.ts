@@ -1,5 +1,6 @@
 // Each product's own JavaScript client, behind one interface.
 import { pathToFileURL } from "node:url";
+import { WebSocket } from "ws";
 import { repository } from "./settings.ts";
 import { TENANT, token } from "./tokens.ts";
 
@@ -30,10 +31,13 @@ const thalwegOptions = ({ port, letter }: Visit, path = "") => ({
   tokenProvider: { fetchToken: async ({ documentId }: { documentId: string }) => token(documentId, letter) },
 });
 
+/** The WebSocket of Node.js never compresses what it sends. That of the package `ws` does, as browsers do, if the service agrees. */
 export async function yjsText(): Promise<Client> {
-  const { HocuspocusProvider } = await import("@hocuspocus/provider");
+  const { HocuspocusProvider, HocuspocusProviderWebsocket } = await import("@hocuspocus/provider");
   return async ({ port, document, letter, receive }) => {
-    const provider = new HocuspocusProvider({ url: `ws://127.0.0.1:${port}`, name: document, token: token(document, letter) });
+    const websocketProvider = new HocuspocusProviderWebsocket({ url: `ws://127.0.0.1:${port}`, WebSocketPolyfill: WebSocket });
+    const provider = new HocuspocusProvider({ websocketProvider, name: document, token: token(document, letter) });
+    provider.attach();
     await new Promise((synced) => provider.on("synced", synced));
     const text = provider.document.getText("text");
     receive(text.toString());
@@ -48,7 +52,10 @@ export async function yjsText(): Promise<Client> {
       },
       type: (position) => text.insert(position, letter),
       text: () => text.toString(),
-      close: () => provider.destroy(),
+      close() {
+        provider.destroy();
+        websocketProvider.destroy();
+      },
     };
   };
 }
@@ -69,6 +76,30 @@ export async function thalwegText(path = ""): Promise<Client> {
       type: (position) => text.insert(position, visit.letter),
       text: () => text.text,
       close: () => session.close(),
+    };
+  };
+}
+
+/** A service document, whose edits the service applies to its replica. */
+export async function thalwegString(): Promise<Client> {
+  const { SharedString, ThalwegClient }: typeof import("thalweg/full") = await thalwegModule("thalweg-full.js");
+  return async (visit) => {
+    const client = new ThalwegClient({ ...thalwegOptions(visit), webSocket: WebSocket });
+    const container = await client.open(visit.document, { initialObjects: { text: SharedString } });
+    const { text } = container.initialObjects;
+    visit.receive(text.getText());
+    text.on("sequenceDelta", ({ edits, local }) => {
+      if (local) return;
+      for (const edit of edits) if (edit.type === "insert" && "text" in edit.segment) visit.receive(edit.segment.text);
+    });
+    return {
+      async initialize(first) {
+        text.insertText(0, first);
+        await container.synced();
+      },
+      type: (position) => text.insertText(position, visit.letter),
+      text: () => text.getText(),
+      close: () => container.close(),
     };
   };
 }

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Client, thalwegText, yjsText } from "./clients.ts";
+import { type Client, thalwegString, thalwegText, yjsText } from "./clients.ts";
 import { repository, settings } from "./settings.ts";
 import { KEY, TENANT } from "./tokens.ts";
 
@@ -58,6 +58,8 @@ const sample = (name: string) => (port: string, folder: string) =>
 
 export const COLUMNS: Record<string, Column> = {
   hocuspocus: { title: "Hocuspocus 4.8", command: hocuspocusService(false), client: yjsText },
+  compressed: { title: "Hocuspocus, compressed", command: hocuspocusService(true), client: yjsText },
+  string: { title: "SharedString", command: thalwegService, client: thalwegString },
   text: { title: "local-first text", command: thalwegService, client: thalwegText },
   "own-port": { title: "Spring Boot, own port", command: spring(false), client: thalwegText },
   "shared-port": { title: "Spring Boot, shared port", command: spring(true), client: () => thalwegText("/thalweg") },

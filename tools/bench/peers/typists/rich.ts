@@ -39,8 +39,8 @@ const IDLE_MILLIS = 6000;
 
 for (const signal of ["SIGINT", "SIGTERM", "disconnect"]) process.on(signal, () => process.exit(1));
 const [name] = settings.columns;
-const open = await PRODUCTS[name]();
-const service = await startService(name === "thalweg" ? thalwegService : hocuspocusService(true));
+const open = await PRODUCTS[name === "compressed" ? "hocuspocus" : name]();
+const service = await startService(name === "thalweg" ? thalwegService : hocuspocusService(name === "compressed"));
 const content = schema.nodeFromJSON(initialContent(settings.sizes[0]));
 
 const create = async (document: string) => (await open(service.port, document, "creator", content)).close();

@@ -11,6 +11,7 @@ const { values } = parseArgs({
     // For the process that measures many users in one document.
     crowd: { type: "boolean", default: false },
     documents: { type: "string" },
+    rate: { type: "string", default: "5" },
     "warm-up": { type: "string" },
     "no-training": { type: "boolean", default: false },
     seconds: { type: "string", default: "10" },
@@ -22,7 +23,7 @@ const { values } = parseArgs({
 
 export const settings = {
   plain: values.plain,
-  columns: (values.columns ?? (values.plain ? "hocuspocus,text,cloudflare,deno" : "hocuspocus,thalweg")).split(","),
+  columns: (values.columns ?? (values.plain ? "hocuspocus,compressed,text,cloudflare,deno" : "hocuspocus,compressed,thalweg")).split(","),
   sizes: values.sizes.split(",").map(Number),
   users: values.users.split(",").filter(Boolean).map(Number),
   crowd: values.crowd,
@@ -39,6 +40,6 @@ export const settings = {
 export const repository = (path: string): string => resolve(import.meta.dirname, "../../../..", path);
 
 export const TYPISTS_PER_DOCUMENT = 3;
-export const KEYSTROKES_PER_SECOND = 5;
+export const KEYSTROKES_PER_SECOND = Number(values.rate);
 export const ROUND_TRIP_MILLIS = 100;
 export const P99_LIMIT_MILLIS = 50;

@@ -28,13 +28,13 @@ class TypistsIT {
 
     @Test
     void allKeystrokesAndCursorsOfRichTextArriveWithTheRecommendedOptions() throws Exception {
-        assertThat(run("--sizes", "5000", "--users=")).doesNotContain("failed")
+        assertThat(run("--columns", "compressed,thalweg", "--sizes", "5000", "--users=")).doesNotContain("failed")
                 .containsPattern("\\| bytes per keystroke on the wire( \\| [1-9][\\d,]*){2} \\|");
     }
 
     @Test
     void allKeystrokesOfPlainTextArrive() throws Exception {
-        assertThat(run("--plain", "--columns", "hocuspocus,text", "--step-seconds", "0")).doesNotContain("failed")
-                .containsPattern("\\| bytes per keystroke to the service( \\| [1-9][\\d,]*){2} \\|");
+        assertThat(run("--plain", "--columns", "hocuspocus,text,string", "--step-seconds", "0")).doesNotContain("failed")
+                .containsPattern("\\| bytes per keystroke to the service( \\| [1-9][\\d,]*){3} \\|");
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.bench;
 
 import dev.thalweg.bench.catchup.CatchUpBenchmark;
 import dev.thalweg.bench.editors.EditorsBenchmark;
+import dev.thalweg.bench.growth.BoardBenchmark;
 import dev.thalweg.bench.growth.GrowthBenchmark;
 import dev.thalweg.bench.growth.HistoryBenchmark;
 import dev.thalweg.bench.growth.SummariesBenchmark;
@@ -30,8 +31,8 @@ import picocli.CommandLine.Command;
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,
-    GrowthBenchmark.class, SummariesBenchmark.class, HistoryBenchmark.class, ReplicaBenchmark.class,
-    RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
+    GrowthBenchmark.class, SummariesBenchmark.class, BoardBenchmark.class, HistoryBenchmark.class,
+    ReplicaBenchmark.class, RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
 

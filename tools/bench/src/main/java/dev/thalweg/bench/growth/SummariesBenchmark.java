@@ -17,6 +17,7 @@ import dev.thalweg.server.session.internal.SummaryControl;
 import dev.thalweg.server.session.internal.SummaryResult;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class SummariesBenchmark implements Callable<Integer> {
     private @Nullable Path page;
 
     /** @param millis of CPU time */
-    private record Cost(double millis, long bytes) {}
+    record Cost(double millis, long bytes) {}
 
     @Override
     public Integer call() throws Exception {
@@ -67,11 +68,7 @@ public final class SummariesBenchmark implements Callable<Integer> {
                 table.append(row(server, client, cards));
             }
         } finally {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            delete(folder);
         }
         System.out.print(table);
         if (page != null) {
@@ -83,19 +80,7 @@ public final class SummariesBenchmark implements Callable<Integer> {
     private String row(ThalwegServer server, ThalwegClient client, int cards) {
         DocumentKey key = new DocumentKey(TENANT, "board-" + cards);
         try (SharedDocument<Container> board = client.open(key.documentId(), BOARD).join()) {
-            List<SharedString> texts = new ArrayList<>();
-            while (texts.size() < cards) {
-                board.edit(container -> {
-                    for (int i = 0; i < 50; i++) {
-                        SharedString text = container.create(SharedString.TYPE);
-                        text.insertText(0, "card " + texts.size() + " and some words".repeat(12));
-                        container.object("cards", SharedMap.TYPE).set("card " + texts.size(),
-                                container.handle(text).toJson());
-                        texts.add(text);
-                    }
-                });
-            }
-            board.synced().join();
+            List<SharedString> texts = fill(board, cards);
             Cost first = summarize(server, key);
             double[] millis = new double[rounds];
             long bytes = 0;
@@ -112,7 +97,33 @@ public final class SummariesBenchmark implements Callable<Integer> {
         }
     }
 
-    private static Cost summarize(ThalwegServer server, DocumentKey key) {
+    /** Adds cards to an empty board, and returns their texts when they are stored. */
+    static List<SharedString> fill(SharedDocument<Container> board, int cards) {
+        List<SharedString> texts = new ArrayList<>();
+        while (texts.size() < cards) {
+            board.edit(container -> {
+                for (int i = 0; i < 50; i++) {
+                    SharedString text = container.create(SharedString.TYPE);
+                    text.insertText(0, "card " + texts.size() + " and some words".repeat(12));
+                    container.object("cards", SharedMap.TYPE).set("card " + texts.size(),
+                            container.handle(text).toJson());
+                    texts.add(text);
+                }
+            });
+        }
+        board.synced().join();
+        return texts;
+    }
+
+    static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    static Cost summarize(ThalwegServer server, DocumentKey key) {
         long before = cpuNanos();
         SummaryResult result = server.run(key, OpenDocument::summarize).join();
         // The next task runs when the acknowledgement is stored.
@@ -124,7 +135,7 @@ public final class SummariesBenchmark implements Callable<Integer> {
     }
 
     /* Of all Java threads, which excludes the compilers and the garbage collector. */
-    private static long cpuNanos() {
+    static long cpuNanos() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         return Arrays.stream(threads.getAllThreadIds()).map(id -> Math.max(0, threads.getThreadCpuTime(id))).sum();
     }

@@ -1,11 +1,18 @@
 package dev.thalweg.bench.load;
 
+import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.ContainerServices;
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.storage.SummaryNode;
 import io.vertx.core.Context;
@@ -58,6 +65,8 @@ final class LoadRun implements AutoCloseable {
     private final List<LoadClient> writers = new ArrayList<>();
     private final List<Summaries> summaries = new ArrayList<>();
     private boolean compiling = true;
+    private SummaryNode.Tree content = EMPTY;
+    private boolean summarizedByService;
     private int minOperations;
     private Inspection inspection = () -> {
     };
@@ -105,6 +114,29 @@ final class LoadRun implements AutoCloseable {
     /** Measures the processor time of the service without that of its JIT compiler. */
     LoadRun ignoreCompiler() {
         compiling = false;
+        return this;
+    }
+
+    /**
+     * Creates documents with the map that the operations edit. Thalweg's service then applies each operation to its
+     * replica, and writes the summaries itself.
+     */
+    LoadRun withRealDocuments() {
+        summarizedByService = target == Target.THALWEG || target == Target.THALWEG_MEMORY;
+        content = platform.<SummaryNode.Tree>ask(summary -> Container.create(
+                new ContainerServices(new ServiceFactory() {
+                    @Override
+                    public void create(String id, SummaryNode.Tree first, Outcome<String> outcome) {
+                        summary.succeeded(first);
+                    }
+
+                    @Override
+                    public DocumentService open(String id) {
+                        throw new IllegalStateException("this document is never created");
+                    }
+                }, platform.platform().timers(), platform.platform().ids(), ChannelTypes.of(SharedMap.TYPE)),
+                ContainerSchema.builder().object("root", SharedMap.TYPE).build())
+                .attach(Outcome.then(summary, id -> {}))).join();
         return this;
     }
 
@@ -209,7 +241,7 @@ final class LoadRun implements AutoCloseable {
             } else {
                 List<CompletableFuture<String>> group = new ArrayList<>();
                 for (int i = Math.min(GROUP, preset.documents() - ids.size()); i > 0; i--) {
-                    group.add(platform.<String>ask(outcome -> services().create("", EMPTY, outcome)));
+                    group.add(platform.<String>ask(outcome -> services().create("", content, outcome)));
                 }
                 for (CompletableFuture<String> each : group) {
                     ids.add(get(each, "create a document"));
@@ -222,7 +254,7 @@ final class LoadRun implements AutoCloseable {
     private String create() throws InterruptedException, IOException {
         for (int attempt = 1;; attempt++) {
             try {
-                return get(platform.<String>ask(outcome -> services().create("", EMPTY, outcome)),
+                return get(platform.<String>ask(outcome -> services().create("", content, outcome)),
                         "create a document");
             } catch (IOException e) {
                 ServiceProcess service = nodes.getFirst();
@@ -236,8 +268,9 @@ final class LoadRun implements AutoCloseable {
 
     private void prepare(String documentId) throws IOException, InterruptedException {
         String token = tokens.sign(ServiceEndpoint.DEVELOPMENT_TENANT, documentId);
-        // A service without summaries gets a reader instead of the summarizer, so that all have as many receivers.
-        int audience = preset.audience() + (summarizeEvery > 0 && !target.ordered() ? 1 : 0);
+        // A service that needs no summarizer gets a reader instead, so that all have as many receivers.
+        boolean summarizer = summarizeEvery > 0 && target.ordered() && !summarizedByService;
+        int audience = preset.audience() + (summarizeEvery > 0 && !summarizer ? 1 : 0);
         for (int i = 0; i < audience; i++) {
             LoadClient.Place place = new LoadClient.Place(HOST, nodes.get(i % nodes.size()).port(),
                     ServiceEndpoint.DEVELOPMENT_TENANT, documentId, token, target.ordered());
@@ -248,7 +281,7 @@ final class LoadRun implements AutoCloseable {
                 writers.add(client);
             }
         }
-        if (target.ordered() && summarizeEvery > 0) {
+        if (summarizer) {
             DocumentService document = services().open(documentId);
             DocumentService.@Nullable StoredSummary first = get(
                     platform.<DocumentService.@Nullable StoredSummary>ask(document::latestSummary),

@@ -33,7 +33,7 @@ public final class ServiceBenchmark implements Callable<Integer> {
     @Option(names = "--targets", paramLabel = "NAME", split = ",", defaultValue = "thalweg,tinylicious,bare", description = "Of thalweg, thalweg-memory, tinylicious, bare (default ${DEFAULT-VALUE}).")
     private List<String> targets = List.of();
 
-    @Option(names = "--summarize", paramLabel = "N", defaultValue = "500", description = "Operations from one summary of a document to the next, 0 for none (default ${DEFAULT-VALUE}).")
+    @Option(names = "--summarize", paramLabel = "N", defaultValue = "500", description = "Operations from one summary of a client to the next, on tinylicious; 0 for none (default ${DEFAULT-VALUE}).")
     private int summarize;
 
     @Option(names = "--write", paramLabel = "FILE", description = "Also put the tables into this page, for example tools/bench/README.md.")
@@ -67,7 +67,7 @@ public final class ServiceBenchmark implements Callable<Integer> {
     private Figures run(Target target, Preset preset) throws IOException, InterruptedException {
         try (ServiceProcess service = target.start(WORK.resolve(target.option()));
                 LoadRun run = new LoadRun(service, preset, target, summarize)) {
-            return run.ignoreCompiler()
+            return run.withRealDocuments().ignoreCompiler()
                     .perform(preset.pace() instanceof Pace.Rate ? PACED_WARM_UPS * warmUp : warmUp, seconds);
         }
     }

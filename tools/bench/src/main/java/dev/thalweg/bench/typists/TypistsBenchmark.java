@@ -15,12 +15,13 @@ import picocli.CommandLine.Unmatched;
 
 /** {@code ./dev bench typists}: runs the load program, which uses the JavaScript clients of all products. */
 @Command(name = "typists", mixinStandardHelpOptions = true, description = {
-    "Rich text with cursors on Hocuspocus and on Thalweg, each with its own JavaScript client. Needs Linux; takes about five minutes.",
+    "Rich text with cursors on Hocuspocus and on Thalweg, each with its own JavaScript client. Needs Linux; takes about seven minutes.",
     "",
-    "  --columns A,B       hocuspocus,thalweg; with --plain, names in columns.ts",
+    "  --columns A,B       hocuspocus,compressed,thalweg; with --plain, names in columns.ts",
     "  --sizes A,B         characters of the texts",
     "  --users A,B         numbers of users in one document, of whom three type; empty for none",
     "  --documents N       documents of the usual load, with three typists each",
+    "  --rate N            keystrokes of each typist per second",
     "  --warm-up S         seconds before the measurement",
     "  --seconds S         seconds of the measurement",
     "  --jvm='-Xmx1g …'    options of the service's JVM instead of the recommended ones",
@@ -35,6 +36,9 @@ public final class TypistsBenchmark implements Callable<Integer> {
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
     private @Nullable Path page;
 
+    @Option(names = "--section", paramLabel = "NAME", description = "The section of that page, if it is not the usual one.")
+    private @Nullable String section;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path place = NpmProject.install("tools/bench/peers/typists");
@@ -46,7 +50,7 @@ public final class TypistsBenchmark implements Callable<Integer> {
         int status = process.waitFor();
         System.out.print(table);
         if (status == 0 && page != null) {
-            Page.replace(page, options.contains("--plain") ? "typists-plain" : "typists",
+            Page.replace(page, section != null ? section : options.contains("--plain") ? "typists-plain" : "typists",
                     ("./dev bench typists " + String.join(" ", options)).strip(), table);
         }
         return status;
