@@ -170,10 +170,10 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         remoteAt = changedAt;
         Sent own = sent == null ? null : sent.pollFirst();
         if (own == null || repeating == null) {
+            DeletedWork deletions = container.submissions.returns.deletions;
+            deletions.receiving(this);
             apply(contents, context, null);
-            if (pending > 0 && quarantine == null) {
-                container.submissions.returns.received(this);
-            }
+            deletions.received(this);
         } else {
             repeating.sentAs(own.edit().operation(), contents);
             container.submissions.acknowledge(own.edit(), own.batch(), context);
@@ -283,7 +283,9 @@ final class Channel implements ChannelHost, PendingOp.Owner {
 
     @Override
     public void submit(JsonValue contents, ChannelOperation operation) {
-        pending++;
+        if (pending++ == 0) {
+            container.submissions.returns.deletions.edited(this);
+        }
         container.submissions.submit(new PendingOp.Edit(this, operation, envelope(contents)));
     }
 

@@ -1,10 +1,11 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,10 @@ final class Returns {
         /**
          * Returns a copy of the present state with the pending edits.
          *
-         * @param deletedIn the channels in which the current message has deleted places, which the copy must still have.
-         *                  If there are none, no pending batch is on its way
+         * @param before what the channels that the current message has changed have shown before it, which the copy must
+         *               show. If there are none, no pending batch is on its way
          */
-        StoredCopy capture(List<Channel> deletedIn);
+        StoredCopy capture(Map<Channel, EarlierView> before);
 
         /** Called when a state has its first edits. */
         void began(StoredCopy state);
@@ -45,6 +46,8 @@ final class Returns {
         final int newest;
         /* For each edit, whether it is still missing. Another user can undo a deletion. */
         final List<BooleanSupplier> missing = new ArrayList<>();
+        /* The channels all of whose pending edits it has. */
+        final Set<Channel> complete = new HashSet<>();
         boolean rejections;
 
         Run(StoredCopy state, int newest) {
@@ -61,14 +64,15 @@ final class Returns {
 
     @Nullable
     Keeper keeper;
+    final DeletedWork deletions;
     private final Container container;
-    private final List<Channel> deletedIn = new ArrayList<>();
     private @Nullable Run run;
     /* The state before the withdrawal that is in progress. It begins a run unless the present one shows all its edits. */
     private @Nullable Run next;
 
     Returns(Container container) {
         this.container = container;
+        deletions = new DeletedWork(container, this);
     }
 
     /** Returns whether more edits may be added to a state. */
@@ -81,7 +85,7 @@ final class Returns {
         int newest = container.submissions.latest();
         if (keeper != null && (run == null || !run.rejections || run.newest < newest)
                 && (next == null || next.newest < newest)) {
-            next = new Run(keeper.capture(List.of()), newest);
+            next = new Run(keeper.capture(Map.of()), newest);
             next.rejections = true;
         }
     }
@@ -116,35 +120,30 @@ final class Returns {
         }
     }
 
-    /** Called when another client's operation was applied to a channel with pending edits. */
-    void received(Channel channel) {
-        DeletingKernel kernel = keeper == null || !keeper.watches() ? null : ChannelDriver.deleting(channel.object());
-        if (kernel != null && !deletedIn.contains(channel) && kernel.hasDeleted(container.sequenceNumber())) {
-            deletedIn.add(channel);
-            // A later operation of the same message may put the place back.
-            container.inbound.afterMessage(this::findDeleted);
+    /** Returns whether the edits that the current message makes ineffective are to be returned. */
+    boolean watches() {
+        return keeper != null && keeper.watches();
+    }
+
+    /** Returns whether all pending edits of a channel are being returned. */
+    boolean has(Channel channel) {
+        return run != null && run.newest >= container.submissions.latest() && run.complete.contains(channel);
+    }
+
+    /** Notes that all pending edits of a channel have been added. */
+    void complete(Channel channel) {
+        if (run != null) {
+            run.complete.add(channel);
         }
     }
 
-    private void findDeleted() {
-        List<Channel> channels = new ArrayList<>(deletedIn);
-        deletedIn.clear();
-        for (Channel channel : channels) {
-            DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
-            List<ChannelOperation> pending = new ArrayList<>();
-            container.submissions.forEach(operation -> {
-                if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
-                    pending.add(edit.operation());
-                }
-            });
-            if (kernel != null) {
-                kernel.findDeleted(container.sequenceNumber(), pending, (operation, missing) -> deleted(
-                        new UnsentEdit(channel.path(), operation.toJson(), DELETED), missing, channels));
-            }
-        }
-    }
-
-    private void deleted(UnsentEdit edit, BooleanSupplier missing, List<Channel> channels) {
+    /**
+     * Adds an edit whose place the current message has deleted.
+     *
+     * @param missing tells later whether that is still so
+     * @param before  see {@link Keeper#capture}
+     */
+    void deleted(UnsentEdit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
         Keeper keeping = keeper;
         if (keeping == null) {
             return;
@@ -153,7 +152,7 @@ final class Returns {
             run.add(edit, missing);
             return;
         }
-        Run begun = new Run(keeping.capture(channels), container.submissions.latest());
+        Run begun = new Run(keeping.capture(before), container.submissions.latest());
         begun.add(edit, missing);
         end();
         run = begun;
@@ -182,6 +181,7 @@ final class Returns {
         if (ended == null || keeper == null) {
             return;
         }
+        deletions.renew();
         List<UnsentEdit> edits = new ArrayList<>();
         for (int i = 0; i < ended.missing.size(); i++) {
             if (ended.missing.get(i).getAsBoolean()) {

@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
-import java.util.List;
+import dev.thalweg.dds.internal.EarlierView;
+import java.util.Map;
 
 /** Keeps the returned work of a container in its {@link StoredCopy}, from which {@link Handover} passes it on. */
 final class StoredReturns implements Returns.Keeper {
@@ -23,8 +24,8 @@ final class StoredReturns implements Returns.Keeper {
     }
 
     @Override
-    public StoredCopy capture(List<Channel> deletedIn) {
-        int at = batches.container.sequenceNumber() - (deletedIn.isEmpty() ? 0 : 1);
+    public StoredCopy capture(Map<Channel, EarlierView> before) {
+        int at = batches.container.sequenceNumber() - (before.isEmpty() ? 0 : 1);
         StoredCopy state = copy.upTo(at);
         state.batches.removeIf(batch -> batch.at > at);
         return state;

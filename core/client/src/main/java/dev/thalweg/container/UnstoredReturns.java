@@ -2,13 +2,13 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,52 +30,60 @@ final class UnstoredReturns implements Returns.Keeper {
     }
 
     @Override
-    public StoredCopy capture(List<Channel> deletedIn) {
+    public StoredCopy capture(Map<Channel, EarlierView> before) {
         StoredCopy state = new StoredCopy();
         SummaryBase loaded = container.history.base();
         // An outdated container keeps its state, and is the document itself.
         if (loaded == null || container.connection.outdated || !StoredSummaries.summarize(container, state, loaded)) {
             return state;
         }
-        if (deletedIn.isEmpty()) {
+        if (before.isEmpty()) {
             container.submissions.rebase().forEach(container.submissions.pending::add);
         }
         // Operations with positions fit the summary only if no other client has edited their channel since.
-        Set<Channel> overtaken = new HashSet<>();
+        Set<Channel> overtaken = new LinkedHashSet<>(before.keySet());
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            for (PendingOp operation : batch.remaining()) {
+                if (StoredOperation.isDependent(operation) && operation.owner() instanceof Channel channel
+                        && channel.remoteAt() > batch.reference) {
+                    overtaken.add(channel);
+                }
+            }
+        }
+        overtaken.forEach(channel -> show(channel, before.get(channel), state));
         for (PendingBatch batch : container.submissions.pending.batches) {
             List<StoredOperation> operations = new ArrayList<>();
             for (PendingOp operation : batch.remaining()) {
-                if (StoredOperation.isDependent(operation) && operation.owner() instanceof Channel channel
-                        && (channel.remoteAt() > batch.reference || overtaken.contains(channel))) {
-                    overtaken.add(channel);
-                } else {
+                if (!(operation.owner() instanceof Channel channel && overtaken.contains(channel))) {
                     operations.add(StoredOperation.of(operation));
                 }
             }
             state.batches.add(new StoredBatch(RecentBatches.id("", state.batches.size()), state.start, state.start,
                     batch.seen, operations));
         }
-        deletedIn.forEach(channel -> bringBack(channel, state));
         return state;
     }
 
-    private void bringBack(Channel channel, StoredCopy state) {
-        DeletingKernel kernel = ChannelDriver.deleting(channel.object());
-        SummaryNode.Tree before = kernel == null ? null : kernel.summarizeViewBefore(container.sequenceNumber());
+    /* Replaces the sequenced state of a channel by an earlier view, or else by the present one. */
+    private void show(Channel channel, @Nullable EarlierView earlier, StoredCopy state) {
+        EarlierView view = earlier != null || channel.quarantine() != null ? earlier
+                : ChannelDriver.earlierView(channel.object(), container.sequenceNumber() + 1);
         StoredSummary base = state.base;
-        if (before != null && base != null) {
+        if (view != null && base != null) {
+            view.close();
             state.base = new StoredSummary(base.handle(), with(base.tree(), List.of(DocumentFormat.CHANNELS,
-                    channel.dataStoreId(), DocumentFormat.CHANNELS, channel.id()), before));
+                    channel.dataStoreId(), DocumentFormat.CHANNELS, channel.id()), view.summarize()));
         }
     }
 
-    /* Replaces entries of the folder at a path. */
-    private static SummaryNode.Tree with(SummaryNode.Tree tree, List<String> path, SummaryNode.Tree replacements) {
+    /* Replaces the content of the channel at a path. */
+    private static SummaryNode.Tree with(SummaryNode.Tree tree, List<String> path, SummaryNode.Tree content) {
         Map<String, SummaryNode> entries = new LinkedHashMap<>(tree.entries());
         if (path.isEmpty()) {
-            entries.putAll(replacements.entries());
+            entries.keySet().removeIf(name -> !name.equals(DocumentFormat.ATTRIBUTES));
+            entries.putAll(content.entries());
         } else if (entries.get(path.get(0)) instanceof SummaryNode.Tree folder) {
-            entries.put(path.get(0), with(folder, Outbox.part(path, 1, path.size()), replacements));
+            entries.put(path.get(0), with(folder, Outbox.part(path, 1, path.size()), content));
         }
         return new SummaryNode.Tree(entries);
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.dds;
 
 import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -117,6 +118,12 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
         Kernel<?, ?> kernel = object == null ? null : object.kernel();
         return kernel instanceof DeletingKernel.Source source ? source.deletions()
                 : kernel instanceof DeletingKernel deleting ? deleting : null;
+    }
+
+    /** Returns what a DDS shows before a message, or null if it cannot tell. Internal. */
+    static @Nullable EarlierView earlierView(@Nullable SharedObject<?, ?> object, int sequenceNumber) {
+        return object != null && object.kernel() instanceof EarlierView.Source source
+                ? source.earlierView(object, sequenceNumber) : null;
     }
 
     /**

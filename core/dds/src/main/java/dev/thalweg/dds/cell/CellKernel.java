@@ -3,6 +3,8 @@ package dev.thalweg.dds.cell;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a cell: the sequenced value and this client's pending operations. Readers see the result of the
  * newest pending operation.
  */
-final class CellKernel implements Kernel<CellOperation, CellEvent> {
+final class CellKernel implements Kernel<CellOperation, CellEvent>, EarlierView.Source {
     private final PendingOperations<CellOperation> pending = new PendingOperations<>();
     private @Nullable JsonValue sequenced;
 
@@ -69,6 +71,24 @@ final class CellKernel implements Kernel<CellOperation, CellEvent> {
     @Override
     public CellOperation resubmit(CellOperation operation) {
         return operation;
+    }
+
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        JsonValue before = get();
+        return new EarlierView() {
+            @Override
+            public void findErased(Erased found) {
+                if (before != null) {
+                    found.accept(before, get());
+                }
+            }
+
+            @Override
+            public SummaryNode.Tree summarize() {
+                return CellSummary.write(before);
+            }
+        };
     }
 
     @Override

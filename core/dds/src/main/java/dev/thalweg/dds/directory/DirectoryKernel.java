@@ -5,6 +5,7 @@ import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.directory.DirectoryEvent.Disposed;
 import dev.thalweg.dds.directory.DirectoryEvent.SubDirectoryCreated;
 import dev.thalweg.dds.directory.DirectoryEvent.SubDirectoryDeleted;
@@ -16,6 +17,7 @@ import dev.thalweg.dds.directory.DirectoryOperation.Delete;
 import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.Set;
 import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -41,11 +43,14 @@ import org.jspecify.annotations.Nullable;
  * directories they only looked up. Both can make replicas diverge; docs/decisions describes the cases. Here, the
  * identity of the object only determines where an operation stops being pending.
  */
-final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent>, DeletingKernel {
+final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent>, DeletingKernel, EarlierView.Source {
     /** A pending operation and the directory in which it was submitted. */
     record Pending(DirectoryOperation operation, DirectoryNode node) {}
 
     final ArrayDeque<Pending> pending = new ArrayDeque<>();
+    /** The view that notes what the current message erases, if there is one. */
+    @Nullable
+    EarlierDirectory earlier;
     private final DirectoryNode root = new DirectoryNode(this, null, "");
     private List<DirectoryEvent> unreported = new ArrayList<>();
     private @Nullable SharedDirectory channel;
@@ -143,6 +148,9 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
         if (node != null && !node.isTargetOf(context)) {
             node = null;
         }
+        if (earlier != null && node != null && !own && node.reachable()) {
+            earlier.applying(operation, node);
+        }
         return switch (operation) {
             case Set set -> values(set, target, node);
             case Delete delete -> values(delete, target, node);
@@ -211,6 +219,12 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
     @Override
     public Withdrawal<DirectoryOperation, DirectoryEvent> withdrawal() {
         return new DirectoryWithdrawal(this);
+    }
+
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        earlier = new EarlierDirectory(this);
+        return earlier;
     }
 
     private void noteDeletion(@Nullable DirectoryNode node, int sequenceNumber) {

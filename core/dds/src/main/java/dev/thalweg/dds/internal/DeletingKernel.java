@@ -1,11 +1,9 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The kernel of a DDS in which another client can delete the place into which a pending operation writes. All methods take
@@ -29,12 +27,4 @@ public interface DeletingKernel {
      */
     void findDeleted(int sequenceNumber, List<ChannelOperation> pending,
             BiConsumer<ChannelOperation, BooleanSupplier> found);
-
-    /**
-     * Returns a summary of what this client showed before that message, with its pending operations, or null if the
-     * kernel no longer knows that.
-     */
-    default SummaryNode.@Nullable Tree summarizeViewBefore(int sequenceNumber) {
-        return null;
-    }
 }

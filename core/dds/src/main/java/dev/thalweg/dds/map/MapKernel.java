@@ -4,6 +4,8 @@ import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonValue;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
-final class MapKernel implements Kernel<MapOperation, MapEvent> {
+final class MapKernel implements Kernel<MapOperation, MapEvent>, EarlierView.Source {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {
         @Override
         public MapEvent changed(String key, @Nullable JsonValue previous, boolean local) {
@@ -92,6 +94,11 @@ final class MapKernel implements Kernel<MapOperation, MapEvent> {
     @Override
     public MapOperation resubmit(MapOperation operation) {
         return operation;
+    }
+
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        return new EarlierMap((SharedMap) object);
     }
 
     @Override

@@ -129,6 +129,9 @@ final class Axis implements SequenceObserver {
     public void removed(int position, Run run) {
         recent = null;
         kernel.changed(this, position, run.length(), 0);
+        if (kernel.earlier != null) {
+            kernel.earlier.removed(run);
+        }
     }
 
     @Override

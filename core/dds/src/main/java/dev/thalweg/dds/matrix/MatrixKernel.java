@@ -8,6 +8,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -43,6 +44,7 @@ final class MatrixKernel
         Kernel<MatrixOperation, MatrixEvent>,
         PositionalKernel,
         DeletingKernel,
+        EarlierView.Source,
         Describer.Source {
     /** The value of {@link #switchedAt} while the last writer wins. */
     static final int NEVER = -1;
@@ -67,6 +69,9 @@ final class MatrixKernel
     /** The matrix that has this kernel. */
     @Nullable
     SharedMatrix matrix;
+    /** The view that notes what the current message erases, if there is one. */
+    @Nullable
+    EarlierMatrix earlier;
     /* Whether this client causes the current changes. */
     private boolean local;
     /* Whether writes are sent again although a later pending edit removes their line. Fluid's clients omit them. */
@@ -237,6 +242,9 @@ final class MatrixKernel
         Write own = operation.write;
         if (own == null) {
             record(operation, row, column);
+            if (earlier != null) {
+                earlier.writing(row, column);
+            }
         }
         if (switchedAt == NEVER && !(Cells.get(row, column) instanceof Cell)) {
             Cells.put(row, column, operation.value);
@@ -309,6 +317,12 @@ final class MatrixKernel
     @Override
     public Withdrawal<MatrixOperation, MatrixEvent> withdrawal() {
         return new MatrixWithdrawal(this);
+    }
+
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        earlier = new EarlierMatrix(this, sequenceNumber);
+        return earlier;
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.thalweg.crdt.Stamp;
 import dev.thalweg.dds.LatticeKernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.OptimisticState;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -19,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove map. */
-final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent> {
+final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source {
     /*
      * The visible state consists of the sequenced state and all pending operations except removals. A removed key
      * remains visible until the removal is sequenced, because a concurrent addition can still preserve it.
@@ -180,6 +182,11 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent> {
     }
 
     @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        return new EarlierOrMap((SharedOrMap) object, this);
+    }
+
+    @Override
     public SummaryNode.Tree summarize() {
         return OrMapSummary.write(mode, state.sequenced());
     }
@@ -258,7 +265,7 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent> {
         };
     }
 
-    private JsonValue jsonValue(@Nullable OrMapValue value) {
+    JsonValue jsonValue(@Nullable OrMapValue value) {
         if (value != null) {
             return value.value();
         }

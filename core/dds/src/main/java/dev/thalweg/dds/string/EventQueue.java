@@ -17,6 +17,9 @@ final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObs
     private List<StringEdit> edits = new ArrayList<>(1);
     /** Receives each change of the content at once, also while events wait. */
     Consumer<StringEvent.SequenceDelta> recorder = delta -> {};
+    /** If it is not null, it receives the properties that are removed or replaced. */
+    @Nullable
+    List<JsonObject> erased;
 
     @Override
     public void inserted(int position, Run run) {
@@ -25,6 +28,7 @@ final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObs
 
     @Override
     public void removed(int position, Run run) {
+        erase(run.properties());
         int length = run.length();
         int last = edits.size() - 1;
         if (last >= 0 && edits.get(last) instanceof StringEdit.Remove remove && remove.start() == position) {
@@ -36,6 +40,9 @@ final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObs
 
     @Override
     public void annotated(int position, Run run, JsonObject previous) {
+        if (erased != null) {
+            erase(Properties.difference(run.properties(), previous));
+        }
         JsonObject values = Properties.difference(previous, run.properties());
         int last = edits.size() - 1;
         if (last >= 0 && edits.get(last) instanceof StringEdit.Annotate annotate && annotate.end() == position
@@ -43,6 +50,12 @@ final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObs
             edits.set(last, new StringEdit.Annotate(annotate.start(), position + run.length(), values));
         } else if (values.size() > 0) {
             edits.add(new StringEdit.Annotate(position, position + run.length(), values));
+        }
+    }
+
+    private void erase(JsonObject properties) {
+        if (erased != null && properties.size() > 0) {
+            erased.add(properties);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
@@ -31,7 +32,12 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a string: a {@link Sequence} of text and markers, and the {@link Intervals} on it. */
-final class StringKernel implements Kernel<StringOperation, StringEvent>, PositionalKernel, Describer.Source {
+final class StringKernel
+        implements
+        Kernel<StringOperation, StringEvent>,
+        PositionalKernel,
+        EarlierView.Source,
+        Describer.Source {
     final EventQueue events = new EventQueue();
     final Sequence sequence;
     final Intervals intervals;
@@ -343,6 +349,11 @@ final class StringKernel implements Kernel<StringOperation, StringEvent>, Positi
 
     private @Nullable SequenceInterval shown(IntervalEdit edit) {
         return intervals.get(edit.label(), edit.id());
+    }
+
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        return new EarlierString(this, sequenceNumber);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.sequence.internal;
 
 import java.util.Iterator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a sequence by position, and converts between positions and {@link Anchor}s. */
@@ -29,6 +30,15 @@ public final class Positions {
             rest -= length;
             from = 0;
             run = rest > 0 ? RunTree.nearest(run, Item.SHOWN, true) : null;
+        }
+    }
+
+    /** Visits the runs of a view in order. */
+    public void forEach(View view, Consumer<Run> visitor) {
+        for (Run run = sequence.tree.find(0, view); run != null; run = RunTree.adjacent(run, true)) {
+            if (run.lengthIn(view) > 0) {
+                visitor.accept(run);
+            }
         }
     }
 

@@ -34,6 +34,11 @@ public final class View {
         return new View(null, LATEST, true, stamp != null && stamp.pending() ? stamp.order + 1 : Stamp.FIRST_PENDING);
     }
 
+    /** Returns the state at a sequence number in the window, with all pending edits. */
+    public static View shownAt(int sequenceNumber) {
+        return new View(null, sequenceNumber, true, Integer.MAX_VALUE);
+    }
+
     boolean includes(Stamp stamp) {
         int sequenceNumber = stamp.sequenceNumber;
         if (sequenceNumber <= reference) {

@@ -3,7 +3,6 @@ package dev.thalweg.dds.tree.internal;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.tree.TreeNode;
-import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -74,10 +73,5 @@ final class Removals implements DeletingKernel {
             }
         }
         return false;
-    }
-
-    @Override
-    public SummaryNode.Tree summarizeViewBefore(int sequenceNumber) {
-        return kernel.summarizeView(sequenceNumber - 1);
     }
 }

@@ -10,6 +10,7 @@ import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -45,7 +46,8 @@ public final class TreeKernel
         Kernel<ChannelOperation, TreeEvent>,
         RepeatingKernel,
         Describer.Source,
-        DeletingKernel.Source {
+        DeletingKernel.Source,
+        EarlierView.Source {
     /** What the kernel needs of its channel. */
     public interface Host {
         /** Returns whether other clients can see the channel. */
@@ -179,6 +181,12 @@ public final class TreeKernel
             timeline.showOwn(reference);
             settled = timeline.after(reference) == timeline.end();
         }
+    }
+
+    /** Makes the nodes show all sequenced commits, without the pending ones. */
+    void showTrunk() {
+        settled = false;
+        timeline.showTrunk(timeline.end());
     }
 
     /** Returns the stored schema. */
@@ -438,11 +446,9 @@ public final class TreeKernel
         return new TreeSummary(timeline).write(retention);
     }
 
-    /** Returns a summary without commits of what this client shows at a reference sequence number. */
-    SummaryNode.Tree summarizeView(int reference) {
-        settled = false;
-        timeline.showOwn(reference);
-        return new TreeSummary(timeline).writeView();
+    @Override
+    public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
+        return new EarlierTree(this, timeline, sequenceNumber);
     }
 
     @Override

@@ -1,0 +1,188 @@
+package dev.thalweg.container;
+
+import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the pending edits that a message of another client makes ineffective, and passes them to {@link Returns}. The
+ * message has deleted their place in a data structure, or the last handle that leads to their data structure.
+ */
+/*
+ * The cost follows what the message has erased. Only if that leads to a channel with pending edits is the document searched
+ * for another handle.
+ */
+final class DeletedWork {
+    private final Container container;
+    private final Returns returns;
+    /* Includes the channels that have pending edits and are no initial objects. */
+    private final Set<Channel> edited = new LinkedHashSet<>();
+    /* The channels that the current message has changed, and those of them in which it may have deleted a place. */
+    private final Map<Channel, EarlierView> views = new LinkedHashMap<>();
+    private final List<Channel> deletedIn = new ArrayList<>();
+    /* The channels to which the initial objects lead, or null if they have to be found again. */
+    private @Nullable Set<Channel> reachable;
+
+    DeletedWork(Container container, Returns returns) {
+        this.container = container;
+        this.returns = returns;
+    }
+
+    /** Called when a channel gets its first pending edit. */
+    void edited(Channel channel) {
+        edited.add(channel);
+    }
+
+    /** Called before an operation of another client is applied to a channel. */
+    void receiving(Channel channel) {
+        if (returns.watches() && !views.containsKey(channel) && (channel.pendingCount() > 0 || editsBehindHandles())) {
+            EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
+            if (view != null) {
+                views.put(channel, view);
+            }
+        }
+    }
+
+    /** Called after that. */
+    void received(Channel channel) {
+        if (!views.containsKey(channel)) {
+            return;
+        }
+        DeletingKernel kernel = ChannelDriver.deleting(channel.object());
+        if (kernel != null && channel.pendingCount() > 0 && channel.quarantine() == null && !deletedIn.contains(channel)
+                && kernel.hasDeleted(container.sequenceNumber())) {
+            deletedIn.add(channel);
+        }
+        // A later operation of the same message may put the place back. Only the first of these tasks finds work.
+        container.inbound.afterMessage(this::finish);
+    }
+
+    /** Makes the tests of the edits that were found look at the present state. */
+    void renew() {
+        reachable = null;
+    }
+
+    private boolean editsBehindHandles() {
+        for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
+            Channel channel = channels.next();
+            if (channel.pendingCount() > 0 && !container.initial.all().containsValue(channel)) {
+                return true;
+            }
+            channels.remove();
+        }
+        return false;
+    }
+
+    private void finish() {
+        if (views.isEmpty()) {
+            return;
+        }
+        Map<Channel, EarlierView> before = new LinkedHashMap<>(views);
+        List<Channel> channels = new ArrayList<>(deletedIn);
+        views.clear();
+        deletedIn.clear();
+        before.values().forEach(EarlierView::close);
+        before.keySet().removeIf(channel -> channel.quarantine() != null);
+        for (Channel channel : channels) {
+            DeletingKernel kernel = before.containsKey(channel) ? ChannelDriver.deleting(channel.object()) : null;
+            if (kernel != null) {
+                kernel.findDeleted(container.sequenceNumber(), pending(channel),
+                        (operation, missing) -> found(channel, operation, missing, before));
+            }
+        }
+        if (editsBehindHandles()) {
+            findDetached(before);
+        }
+    }
+
+    private void findDetached(Map<Channel, EarlierView> before) {
+        Set<Channel> erased = new LinkedHashSet<>();
+        before.values().forEach(view -> view.findErased((value, now) -> {
+            Set<Channel> targets = targets(value);
+            if (now != null && !targets.isEmpty()) {
+                targets.removeAll(targets(now));
+            }
+            erased.addAll(targets);
+        }));
+        renew();
+        for (Channel channel : withTargets(erased)) {
+            if (channel.pendingCount() > 0 && isDetached(channel) && !returns.has(channel)) {
+                for (ChannelOperation operation : pending(channel)) {
+                    if (!operation.automatic()) {
+                        found(channel, operation, () -> isDetached(channel), before);
+                    }
+                }
+                returns.complete(channel);
+            }
+        }
+    }
+
+    private void found(Channel channel, ChannelOperation operation, BooleanSupplier missing,
+            Map<Channel, EarlierView> before) {
+        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Returns.DELETED), missing, before);
+    }
+
+    private List<ChannelOperation> pending(Channel channel) {
+        List<ChannelOperation> pending = new ArrayList<>();
+        container.submissions.forEach(operation -> {
+            if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
+                pending.add(edit.operation());
+            }
+        });
+        return pending;
+    }
+
+    private boolean isDetached(Channel channel) {
+        if (reachable == null) {
+            reachable = new HashSet<>(withTargets(container.initial.all().values()));
+        }
+        return !reachable.contains(channel);
+    }
+
+    /* Returns some channels, and all to which the handles that they show lead. */
+    private List<Channel> withTargets(Collection<Channel> from) {
+        List<Channel> all = new ArrayList<>(from);
+        Set<Channel> known = new HashSet<>(all);
+        for (int i = 0; i < all.size(); i++) {
+            SharedObject<?, ?> object = all.get(i).object();
+            if (object != null && all.get(i).quarantine() == null) {
+                for (Channel target : targets(object.snapshot())) {
+                    if (known.add(target)) {
+                        all.add(target);
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    private Set<Channel> targets(JsonValue value) {
+        Set<Channel> targets = new LinkedHashSet<>();
+        for (Handle handle : EncodedHandles.in(value)) {
+            Channel channel = container.stores.resolve(handle.path());
+            DataStore store = container.stores.all().get(handle.path().substring(1));
+            if (channel != null) {
+                targets.add(channel);
+            } else if (store != null) {
+                targets.addAll(store.channels().values());
+            }
+        }
+        return targets;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The earlier view of a tree. The timeline has all that is necessary. */
+final class EarlierTree implements EarlierView {
+    private final TreeKernel kernel;
+    private final Timeline timeline;
+    private final int sequenceNumber;
+
+    EarlierTree(TreeKernel kernel, Timeline timeline, int sequenceNumber) {
+        this.kernel = kernel;
+        this.timeline = timeline;
+        this.sequenceNumber = sequenceNumber;
+    }
+
+    /* Applying the pending commits for each message would be slow. Removals finds what they put into removed nodes. */
+    @Override
+    public void findErased(Erased found) {
+        kernel.showTrunk();
+        List<Node> open = new ArrayList<>();
+        for (int i = timeline.after(sequenceNumber - 1); i < timeline.end(); i++) {
+            Commit commit = timeline.get(i);
+            for (Name name : commit.revision.names()) {
+                if (name.tree != null) {
+                    open.add(name.tree);
+                }
+            }
+            for (Change change : commit.changes) {
+                for (Step step : change.steps) {
+                    // It was moved into a node that had been removed before.
+                    if (step.node != null && step.target != null && !timeline.forest.inDocument(step.node)
+                            && step.node.climb(null, false) != null) {
+                        open.add(step.node);
+                    }
+                }
+            }
+        }
+        while (!open.isEmpty()) {
+            Node node = open.remove(open.size() - 1);
+            JsonValue value = node.value();
+            if (value == null) {
+                open.addAll(node.children());
+            } else {
+                found.accept(value, null);
+            }
+        }
+    }
+
+    @Override
+    public SummaryNode.Tree summarize() {
+        kernel.showTrunk();
+        timeline.showOwn(sequenceNumber - 1);
+        return new TreeSummary(timeline).writeView();
+    }
+}
