@@ -49,6 +49,10 @@ final class OtherSlots {
     void sent(StoredContainer sender) {
         senders.remove(sender);
         takeOver(sender.writer.slot(), sender.copy);
+        StoreSlot returned = sender.writer.returned.slot;
+        if (returned != null) {
+            main.writer.replace(returned);
+        }
     }
 
     /** Tells the application that the service has rejected an edit of another slot. */

@@ -94,7 +94,8 @@ final class StoreFormat {
             copy.replaceBatches(new ArrayList<>());
             interrupted = false;
         } else {
-            interrupted |= number != expected;
+            // A record with returned work replaces all earlier ones.
+            interrupted = !json.has("returned") && (interrupted || number != expected);
             changes(json, messages);
         }
         return true;
@@ -120,7 +121,6 @@ final class StoreFormat {
             copy.replaceUnsent(unsent);
             copy.forget(copy.kept);
             states(json, "kept").forEach(copy::keep);
-            // An earlier release, which does not know this member, cannot have dismissed anything.
             if (json.has("returned")) {
                 copy.returned = states(json, "returned");
                 copy.returned.removeIf(state -> state.unsent.isEmpty());
@@ -234,7 +234,9 @@ final class StoreFormat {
             }
             writer.endArray();
             writeStates(copy.kept, writer.name("kept"), texts);
-            writeStates(copy.returned, writer.name("returned"), texts);
+            if (copy.base == null) {
+                writeStates(copy.returned, writer.name("returned"), texts);
+            }
         }
         return writer.endObject().toString() + texts;
     }

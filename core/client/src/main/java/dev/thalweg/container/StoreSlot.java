@@ -28,6 +28,8 @@ final class StoreSlot {
     private static final int MIN_BYTES = 64 * 1024;
 
     final String stream;
+    /** Whether it has only returned work, see {@link ReturnedSlot}. */
+    final boolean forReturnedWork;
     /** What the stream had when it was read. */
     final StoredCopy copy = new StoredCopy();
     StoredState state = new StoredState();
@@ -51,8 +53,9 @@ final class StoreSlot {
     /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
     private @Nullable Consumer<List<JournalEntry>> inDoubt;
 
-    StoreSlot(DeviceStore store, String stream) {
+    StoreSlot(DeviceStore store, String stream, boolean forReturnedWork) {
         this.store = store;
+        this.forReturnedWork = forReturnedWork;
         this.stream = stream;
     }
 
@@ -185,7 +188,7 @@ final class StoreSlot {
         store.journal.append(stream, before, records, Outcome.then(outcome, extent -> {
             inDoubt = null;
             appended.run();
-            if (base == null || before == 0) {
+            if (!whole || before == 0) {
                 outcome.succeeded(true);
             } else {
                 store.journal.truncate(stream, before, DeviceStore.always(() -> outcome.succeeded(true)));

@@ -24,6 +24,7 @@ final class StoreWriter {
     /** While the store fails, messages are replaced by a summary from this number on, because they are in memory. */
     private static final int MAX_UNWRITTEN_MESSAGES = 10_000;
 
+    final ReturnedSlot returned;
     private final StoredContainer owner;
     private final StoredOpening opening;
     private final StoredCopy copy;
@@ -50,6 +51,7 @@ final class StoreWriter {
         this.owner = owner;
         this.slot = slot;
         this.obsolete = obsolete;
+        returned = new ReturnedSlot(owner, obsolete);
         opening = owner.opening;
         copy = owner.copy;
         timers = opening.services.timers();
@@ -110,6 +112,7 @@ final class StoreWriter {
     /** Lets other clients claim the slots. */
     void release() {
         slot.release();
+        returned.release();
         obsolete.forEach(StoreSlot::release);
         obsolete.clear();
     }
@@ -169,7 +172,7 @@ final class StoreWriter {
                 }
                 // Another client has taken the slot, or the store was deleted.
                 slot.release();
-                opening.newSlot(fresh -> {
+                opening.newSlot(false, fresh -> {
                     slot = fresh;
                     write(this);
                 });
@@ -177,9 +180,7 @@ final class StoreWriter {
         };
         if (owner.isWithdrawn()) {
             stopped = true;
-            owner.blobs.retain(List.of(), () -> slot.delete(() -> done.succeeded(true)));
-        } else if (copy.base == null) {
-            done.failed(Failure.temporary(0, "there is no summary that this program can continue from"));
+            owner.blobs.retain(List.of(), () -> returned.delete(() -> slot.delete(() -> done.succeeded(true))));
         } else {
             write(done);
         }
@@ -191,11 +192,19 @@ final class StoreWriter {
             outcome.failed(unusable);
             return;
         }
-        Connection connection = owner.container().connection;
-        copy.readOnly = connection.readOnly();
-        copy.scopes = copy.readOnly || Scopes.contain(connection.scopes, Scopes.WRITE) ? List.of() : connection.scopes;
-        slot.state.address = opening.address;
-        slot.write(copy, outcome);
+        // After a crash between the two writes, work is returned twice instead of never.
+        returned.write(Outcome.then(outcome, kept -> {
+            Connection connection = owner.container().connection;
+            copy.readOnly = connection.readOnly();
+            copy.scopes = copy.readOnly || Scopes.contain(connection.scopes, Scopes.WRITE) ? List.of()
+                    : connection.scopes;
+            slot.state.address = opening.address;
+            if (copy.base == null) {
+                outcome.failed(Failure.temporary(0, "there is no summary that this program can continue from"));
+            } else {
+                slot.write(copy, outcome);
+            }
+        }));
     }
 
     private void written(List<Outcome<Boolean>> answers, @Nullable Failure cause) {

@@ -17,6 +17,8 @@ final class StoredOpening {
     final DeviceStore store;
     /** The start of the names of the document's streams. */
     final String prefix;
+    /** The same for the streams with its returned work. */
+    private final String returnedPrefix;
     final String address;
     final ContainerServices services;
     final String documentId;
@@ -34,11 +36,13 @@ final class StoredOpening {
         address = url.endpoint().ordererUrl();
         key = DeviceStore.key("doc", url.endpoint().tenant(), documentId);
         prefix = DeviceStore.LOG + key + "/";
+        returnedPrefix = DeviceStore.LOG + DeviceStore.key("returned", url.endpoint().tenant(), documentId) + "/";
     }
 
     /** Returns a slot that does not exist yet. */
-    void newSlot(Consumer<StoreSlot> then) {
-        StoreSlot slot = new StoreSlot(store, prefix + services.ids().uuid().substring(0, 7));
+    void newSlot(boolean forReturnedWork, Consumer<StoreSlot> then) {
+        StoreSlot slot = new StoreSlot(store,
+                (forReturnedWork ? returnedPrefix : prefix) + services.ids().uuid().substring(0, 7), forReturnedWork);
         slot.claim(false, () -> then.accept(slot));
     }
 
@@ -61,12 +65,14 @@ final class StoredOpening {
                 then.accept(slots);
             }
         };
-        store.journal.streams(prefix, Outcome.then(done,
-                streams -> DeviceStore.inTurn(streams, (stream, next) -> read(stream, all, false, slots, next), done)));
+        DeviceStore.inTurn(List.of(prefix, returnedPrefix), (start, listed) -> store.journal.streams(start,
+                Outcome.then(listed, streams -> DeviceStore.inTurn(streams,
+                        (stream, next) -> read(stream, all, false, slots, next), listed))),
+                done);
     }
 
     private void read(String stream, boolean all, boolean patient, List<StoreSlot> slots, Outcome<Boolean> next) {
-        StoreSlot slot = new StoreSlot(store, stream);
+        StoreSlot slot = new StoreSlot(store, stream, stream.startsWith(returnedPrefix));
         slot.claim(patient, () -> {
             if (!all && !slot.isClaimed()) {
                 next.succeeded(true);
@@ -233,8 +239,9 @@ final class StoredOpening {
                 }
             });
         };
-        if (taken.isEmpty()) {
-            newSlot(start);
+        // Slots with returned work come last.
+        if (taken.isEmpty() || taken.get(0).forReturnedWork) {
+            newSlot(false, start);
         } else {
             start.accept(taken.remove(0));
         }

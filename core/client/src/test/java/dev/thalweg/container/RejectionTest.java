@@ -223,7 +223,7 @@ class RejectionTest {
         program.container().connect();
         settle();
         assertThat(program.rejected).hasSize(1);
-        assertThat(device.streams()).hasSize(1);
+        assertThat(device.streams()).extracting(stream -> stream.split("/")[2]).containsExactly("doc", "returned");
     }
 
     @Test

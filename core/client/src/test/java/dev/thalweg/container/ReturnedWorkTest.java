@@ -15,9 +15,11 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackBackup;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
@@ -297,11 +299,89 @@ class ReturnedWorkTest {
         });
         assertThat(returned).hasSize(1);
         assertThat(returned.get(0).edits()).hasSize(2).asString().contains("slate", "zinc");
-        if (stored) {
-            Container document = returned.get(0).document();
-            assertThat(get(document, SharedDirectory.TYPE).snapshot()).asString().contains("slate");
-            assertThat(get(document, SharedMatrix.TYPE).getCell(1, 0)).isEqualTo(JsonValue.of("zinc"));
+        Container document = returned.get(0).document();
+        assertThat(get(document, SharedDirectory.TYPE).snapshot()).asString().contains("slate");
+        assertThat(get(document, SharedMatrix.TYPE).getCell(1, 0)).isEqualTo(JsonValue.of("zinc"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedRowOrColumnIsReturnedAsItWasShown(boolean stored) {
+        Container author = listening(stored);
+        SharedMatrix own = get(author, SharedMatrix.TYPE);
+        SharedMatrix theirs = get(other, SharedMatrix.TYPE);
+        theirs.insertCols(1, 2);
+        theirs.setCells(1, 0, 3, List.of(JsonValue.of("beams"), JsonValue.of(12), JsonValue.of("oak")));
+        settle();
+        List<JsonValue> shown = new ArrayList<>();
+        offline(author, () -> {
+            own.insertRows(0, 1);
+            own.setCell(0, 2, JsonValue.of("pine"));
+            own.setCell(2, 1, JsonValue.of(14));
+            shown.add(own.snapshot());
+            other.runTransaction(() -> {
+                theirs.setCell(1, 0, JsonValue.of("gone"));
+                theirs.removeRows(1, 1);
+                theirs.removeCols(2, 1);
+            });
+        });
+        assertThat(returned).extracting(work -> get(work.document(), SharedMatrix.TYPE).snapshot()).isEqualTo(shown);
+        assertThat(own.snapshot()).isEqualTo(theirs.snapshot());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedDirectoryIsReturnedAsItWasShown(boolean stored) {
+        Container author = listening(stored);
+        SharedDirectory own = get(author, SharedDirectory.TYPE);
+        get(other, SharedDirectory.TYPE).getSubDirectory("drafts").createSubDirectory("roof")
+                .set("area", JsonValue.of(80));
+        settle();
+        List<JsonValue> shown = new ArrayList<>();
+        offline(author, () -> {
+            own.set("phase", JsonValue.of("offers"));
+            own.getWorkingDirectory("/drafts/roof").set("pitch", JsonValue.of(35));
+            own.getSubDirectory("drafts").createSubDirectory("cellar");
+            shown.add(own.snapshot());
+            get(other, SharedDirectory.TYPE).deleteSubDirectory("drafts");
+        });
+        assertThat(returned).extracting(work -> get(work.document(), SharedDirectory.TYPE).snapshot()).isEqualTo(shown);
+    }
+
+    @Test
+    void aReleaseThatDoesNotKnowReturnedWorkLeavesItInTheStore() {
+        Container author = listening(true);
+        offline(author, () -> type(author, NOTE));
+        program.kill();
+        // Such a release rewrites or deletes the streams of the document, and reads no others.
+        for (String stream : device.streams()) {
+            if (stream.startsWith(DeviceStore.LOG + "doc/")) {
+                device.disk.delete(stream, Outcome.ignored());
+            }
         }
+        RecordedOutcome<Boolean> cleared = new RecordedOutcome<>();
+        new DeviceStore(device.disk, "the disk", rig.ids, new ArrayList<>()).requireSent(cleared);
+        assertThat(cleared.failure().code()).isEqualTo(409);
+        Program next = reopen();
+        assertThat(returned).singleElement().satisfies(work -> assertThat(text(work.document())).isEqualTo(NOTE));
+        returned.get(0).dismiss();
+        next.store();
+        assertThat(device.streams()).hasSize(1);
+    }
+
+    @Test
+    void workThatIsRejectedWhileTheDiskIsFullIsStoredLater() {
+        Container author = listening(true);
+        device.full = true;
+        offline(author, () -> type(author, NOTE));
+        assertThat(program.failures).singleElement().asString().contains("the disk is full");
+        program.failures.clear();
+        device.full = false;
+        settle();
+        program.kill();
+        reopen().kill();
+        reopen();
+        assertThat(returned).singleElement().satisfies(work -> assertThat(work.edits()).hasSize(NOTE.length()));
     }
 
     private Container listening(boolean stored) {
