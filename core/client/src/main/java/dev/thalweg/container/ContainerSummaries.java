@@ -58,6 +58,11 @@ final class ContainerSummaries implements ReplicaSummaries {
     }
 
     @Override
+    public @Nullable String places() {
+        return garbage.writePlaces();
+    }
+
+    @Override
     public Content content(Set<Part> parts, int changedAfter) {
         Set<Part> all = new LinkedHashSet<>(parts);
         boolean complete = container.writer.knowsAllChannels();

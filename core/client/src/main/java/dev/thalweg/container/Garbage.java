@@ -3,6 +3,8 @@ package dev.thalweg.container;
 import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.container.internal.GarbageState;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaSummaries;
+import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -30,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * for this purpose and that all clients copy.
  */
 final class Garbage implements Replica.Observer {
-    private static final String PLACES = "places";
     private static final String SEQUENCE_NUMBER = "sequenceNumber";
 
     /** See {@link Replica#keepPlaces}. */
@@ -53,7 +54,7 @@ final class Garbage implements Replica.Observer {
         GarbageState state = GarbageState.read(folder == null ? null : folder.text(GarbageState.BLOB), sequenceNumber);
         since.putAll(state.since());
         complete = state.complete();
-        storedPlaces = readPlaces(folder == null ? null : folder.text(PLACES), sequenceNumber);
+        storedPlaces = readPlaces(folder == null ? null : folder.text(SubstituteSummary.PLACES), sequenceNumber);
         String list = folder == null ? null : folder.text(SummaryWriter.DELETED_NODES);
         if (list != null) {
             removed.addAll(JsonCasts.array(JsonValue.parse(list), SummaryWriter.DELETED_NODES).strings());
@@ -105,6 +106,13 @@ final class Garbage implements Replica.Observer {
         return JsonArray.ofStrings(new ArrayList<>(removed));
     }
 
+    /** See {@link ReplicaSummaries#places}. */
+    @Nullable
+    String writePlaces() {
+        JsonObject json = places.get();
+        return json == null ? null : json.with(SEQUENCE_NUMBER, JsonValue.of(container.sequenceNumber())).toJson();
+    }
+
     /** Returns a summary with the state. */
     SummaryNode.Tree addTo(SummaryNode.Tree summary) {
         SummaryBuilder folder = new SummaryBuilder();
@@ -114,9 +122,9 @@ final class Garbage implements Replica.Observer {
         if (complete || !since.isEmpty()) {
             folder.text(GarbageState.BLOB, new GarbageState(since, complete).write(container.sequenceNumber()));
         }
-        JsonObject lastPlaces = places.get();
+        String lastPlaces = writePlaces();
         if (lastPlaces != null) {
-            folder.text(PLACES, lastPlaces.with(SEQUENCE_NUMBER, JsonValue.of(container.sequenceNumber())).toJson());
+            folder.text(SubstituteSummary.PLACES, lastPlaces);
         }
         SummaryNode.Tree state = folder.build();
         if (state.entries().isEmpty()) {

@@ -4,6 +4,7 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.Client;
@@ -16,6 +17,7 @@ import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.sequencing.Ticket;
+import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +79,21 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             nack = Rejections.resumable(nack, document.sequencer().minimumSequenceNumber(), 0);
         }
         return List.of(new Ticket.Refused(nack));
+    }
+
+    @Override
+    public SequencedMessage withPlaces(LoopbackDocument document, SummaryStore objects, SequencedMessage proposal) {
+        try {
+            Replica replica = types.replica(new Replica.Source(document.documentId, document.latestSummary(),
+                    Long.MAX_VALUE, new HashMap<>()).whenLoaded(loaded -> LastPlaces.follow(loaded, false)));
+            while (replica.sequenceNumber() < proposal.referenceSequenceNumber()) {
+                replica.apply(document.log().get(replica.sequenceNumber()));
+            }
+            return SubstituteSummary.withPlaces(proposal, replica, objects);
+        } catch (ProtocolException e) {
+            // An unreadable document has no places, and an invalid proposal is refused next.
+            return proposal;
+        }
     }
 
     private Decision check(LoopbackDocument document, List<SequencedMessage> messages, Client client,

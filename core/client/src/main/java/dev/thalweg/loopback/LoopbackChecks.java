@@ -45,5 +45,8 @@ interface LoopbackChecks {
     interface Batches {
         /** Returns the tickets of the batch that a message completes, if there is one. */
         List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message);
+
+        /** Returns a client's proposal with what the checks of limited tokens need in its summary. */
+        SequencedMessage withPlaces(LoopbackDocument document, SummaryStore objects, SequencedMessage proposal);
     }
 }

@@ -275,8 +275,11 @@ final class LoopbackDocument {
         int reference = summarize.referenceSequenceNumber();
         Scribe.Answer answer;
         try {
-            answer = scribe.summarize(
-                    service.rules == null ? summarize : service.rules.proposal(this, store, summarize),
+            LoopbackChecks.Batches batches = service.batches;
+            SequencedMessage proposal = service.rules != null && service.rules.applies(documentId)
+                    ? service.rules.proposal(this, store, summarize)
+                    : batches == null ? summarize : batches.withPlaces(this, store, summarize);
+            answer = scribe.summarize(proposal,
                     reference == 0 ? 0 : log.get(reference - 1).minimumSequenceNumber(), service.timers.now());
         } catch (ProtocolException e) {
             answer = new Scribe.Answer(MessageType.SUMMARY_NACK, MessageBody.summaryNackContents(

@@ -113,7 +113,14 @@ final class ProposedSummaries {
         CompletableFuture<@Nullable Content> content = new CompletableFuture<>();
         var unused = content.whenComplete((expected, failure) -> {
             if (failure == null) {
-                work(proposal, () -> store(proposal, verdict, expected == null ? null : check.fault(expected)));
+                work(proposal, () -> {
+                    String fault = expected == null ? null : check.fault(expected);
+                    if (fault == null && check.keepsPlaces) {
+                        addPlaces(proposal, verdict);
+                    } else {
+                        store(proposal, verdict, fault);
+                    }
+                });
             } else {
                 loop.execute(() -> {
                     if (!closed) {
@@ -123,6 +130,19 @@ final class ProposedSummaries {
             }
         });
         loop.execute(() -> ordering.<@Nullable Content>run(check::expected, content));
+    }
+
+    /* Without them, the next replica would decide differently about the edits of limited tokens. */
+    private void addPlaces(SequencedMessage proposal, SummaryVerdict without) throws StoreException, ProtocolException {
+        StagedObjects staged = new StagedObjects(context.replicas().store(), key);
+        Replica replica = context.replicas().read(key, new HashMap<>(), proposal.referenceSequenceNumber());
+        SummaryVerdict verdict = replica == null ? without : context.summaries().judge(key, staged,
+                SubstituteSummary.withPlaces(proposal, replica, new SummaryStore(staged)), context.now());
+        if (verdict.commit() == null) {
+            answer(proposal, verdict);
+        } else {
+            store(proposal, verdict, null);
+        }
     }
 
     private void store(SequencedMessage proposal, SummaryVerdict verdict, @Nullable String fault) {

@@ -39,6 +39,8 @@ final class SummaryCheck {
     /** The folder with the data stores of a summary, and with the channels of a data store. */
     static final String CHANNELS = ".channels";
 
+    /** Whether the replica knows last places, which a client's summary lacks. {@link #expected} sets it. */
+    boolean keepsPlaces;
     private final Replicas replicas;
     private final DocumentKey key;
     private final SummaryStore objects;
@@ -83,6 +85,7 @@ final class SummaryCheck {
     @Nullable
     Content expected(OpenDocument document) throws StoreException {
         Replica replica = document.replica();
+        keepsPlaces = replica != null && replica.summaries().places() != null;
         return replica == null ? null : replica.summaries().content(differing, parentSequenceNumber);
     }
 

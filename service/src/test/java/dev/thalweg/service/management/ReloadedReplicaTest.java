@@ -5,20 +5,30 @@ import static dev.thalweg.service.management.Setting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.SummaryReport;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.session.internal.Replicas;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,9 +43,10 @@ class ReloadedReplicaTest {
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void knowsTheLastPlaceFromTheLogAndFromASummary(boolean ruled, boolean summarized) throws Exception {
-        EmbeddedService.Builder builder = EmbeddedService.builder().inMemory().tenant("acme", "k".repeat(40)).port(0);
+    @CsvSource({"false, nobody", "false, service", "false, client", "true, nobody", "true, service"})
+    void knowsTheLastPlaceFromTheLogAndFromASummary(boolean ruled, String summarizer) throws Exception {
+        boolean summarized = summarizer.equals("service");
+        EmbeddedService.Builder builder = EmbeddedService.builder().inMemory().tenant("acme", Setting.KEY).port(0);
         if (summarized) {
             builder.settings(settings -> settings.withLimits(settings.limits().with(Limit.SUMMARY_OPERATIONS, 1)));
         }
@@ -65,6 +76,9 @@ class ReloadedReplicaTest {
                             .anyMatch(version -> version.sequenceNumber() >= removedAt);
                 });
             }
+            if (summarizer.equals("client")) {
+                summarize(service);
+            }
             // This is applied before it is rejected, so the service loads its replica again.
             guest.edit(shelf -> shelf.remarks().set("mine now", handle));
             assertThatThrownBy(() -> get(guest.synced())).hasMessageContaining("may not edit the part 'recipes'");
@@ -76,6 +90,29 @@ class ReloadedReplicaTest {
             assertThat(cook.undo()).isTrue();
             get(cook.synced());
             assertThat(cook.<Boolean>read(shelf -> shelf.recipes().has("stew"))).isTrue();
+        }
+    }
+
+    private static void summarize(EmbeddedService service) {
+        CompletableFuture<SummaryReport> report = new CompletableFuture<>();
+        try (ThalwegClient client = ThalwegClient.at(ServiceEndpoint.at(service.address(), "acme"),
+                Setting.ISSUER.provider(Setting.user("archivist"), Scopes.ALL), Replicas.TYPES,
+                ContainerServices.SUMMARIZER)) {
+            SharedDocument<Container> document = get(client.open("shelf",
+                    DocumentType.of(ContainerSchema.builder().object("recipes", SharedMap.TYPE).build())));
+            until(() -> document.read(Container::connectionState) == ConnectionState.CONNECTED);
+            document.edit(container -> container.summarize(new Outcome<>() {
+                @Override
+                public void succeeded(SummaryReport written) {
+                    report.complete(written);
+                }
+
+                @Override
+                public void failed(Failure failure) {
+                    report.completeExceptionally(new AssertionError(failure.message()));
+                }
+            }));
+            get(report);
         }
     }
 

@@ -32,6 +32,10 @@ public interface ReplicaSummaries {
      */
     SummaryNode.Tree write(int previous, SummaryNode.Tree outline);
 
+    /** Returns the blob with the {@linkplain Replica#keepPlaces last places}, or null if a summary needs none. */
+    @Nullable
+    String places();
+
     /** A data store, or one of its channels. */
     record Part(String store, @Nullable String channel) {
         @Override
