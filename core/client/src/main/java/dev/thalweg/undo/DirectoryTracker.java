@@ -323,7 +323,10 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             List<Directory> made = new ArrayList<>(1);
             perform(new PendingEdit(), () -> made.add(above.createSubDirectory(name)));
             Directory directory = made.get(0);
-            subtree.values.forEach((key, value) -> restore(location(directory.path(), key), value, back));
+            subtree.values.forEach((key, value) -> {
+                String location = location(directory.path(), key);
+                restore(location, value, tops.get(history(location)), back);
+            });
             subtree.children.forEach((below, deeper) -> make(directory, below, deeper, back));
             return directory;
         }

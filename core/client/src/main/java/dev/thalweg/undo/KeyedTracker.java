@@ -148,13 +148,35 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         }
 
         @Override
+        void withdrawing() {
+            for (HistoryChange change : changes) {
+                if (change.write != null && step != null) {
+                    change.write.withdrawing = true;
+                }
+            }
+        }
+
+        /* An undo writes the value of what it has made the top. */
+        @Override
+        @Nullable
+        Correction correction() {
+            Write written = step == null ? Write.remaining(changes.get(0).before) : null;
+            Write stays = written;
+            while (stays != null && stays.withdrawing) {
+                stays = Write.remaining(stays.below);
+            }
+            return stays == null || stays == written ? null : new Correction(stays.value);
+        }
+
+        @Override
         void withdrawn() {
             for (HistoryChange change : changes) {
                 if (change.write != null && step != null) {
                     change.history.remove(change.write);
                     writeWithdrawn(change.history, change.write);
                 } else if (left != null) {
-                    change.history.replace(change.before, left);
+                    change.history.replace(Objects.requireNonNull(Write.remaining(change.before)),
+                            Write.remaining(left));
                 }
                 if (change.part != null) {
                     change.part.withdrawn = true;
@@ -379,13 +401,14 @@ abstract class KeyedTracker<O> extends Tracker<O> {
     /**
      * Restores the value of a key in a restored directory.
      *
-     * @param back receives an action that reverts the change of the history
+     * @param deleted the top of its history when the directory was deleted, or null
+     * @param back    receives an action that reverts the change of the history
      */
-    final void restore(String location, JsonValue value, List<Runnable> back) {
+    final void restore(String location, JsonValue value, @Nullable Write deleted, List<Runnable> back) {
         WriteHistory history = requireHistory(location);
         Write before = history.top;
         back.add(() -> history.top = before);
-        history.top = new Write(value, null, null);
+        history.top = deleted != null && value.equals(deleted.value) ? deleted : new Write(value, null, null);
         writeTop(history, null, null);
     }
 

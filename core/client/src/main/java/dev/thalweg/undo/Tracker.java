@@ -22,6 +22,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     final SharedObject<? extends O, ?> channel;
     final Restores restores;
     private final ArrayDeque<PendingEdit> pendingEdits = new ArrayDeque<>();
+    /* Includes those of them that undo, redo or repair something. */
+    private final ArrayDeque<PendingEdit> reverts = new ArrayDeque<>();
     boolean closed;
     /** The client id of the last remote operation. */
     String lastRemoteClient = "";
@@ -54,6 +56,15 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
 
         /** Called when the operation has been rolled back. */
         void rolledBack() {}
+
+        /** Called when the operation is about to be withdrawn. */
+        void withdrawing() {}
+
+        /** See {@link WithdrawalObserver#correction}. */
+        @Nullable
+        Correction correction() {
+            return null;
+        }
 
         /** Called when the operation has been withdrawn. Later ones may still be pending. */
         void withdrawn() {
@@ -120,6 +131,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         PendingEdit edit = nextEdit;
         // Listeners run during the submission. Their edits are ordinary edits of the application.
         nextEdit = null;
+        boolean reverting = edit != null || manager.applying != null;
         if (edit == null) {
             edit = restores.repairing ? new PendingEdit() : record(operation);
         }
@@ -130,6 +142,9 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         edit.current = operation;
         edit.submitted(operation);
         pendingEdits.addLast(edit);
+        if (reverting) {
+            reverts.addLast(edit);
+        }
     }
 
     @Override
@@ -154,6 +169,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         if (oldest != null && oldest.current == operation) {
             pendingEdits.removeFirst();
             oldest.done = true;
+            forgetDoneReverts();
             oldest.completed();
         }
     }
@@ -212,6 +228,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         for (PendingEdit edit : pendingEdits) {
             if (edit.current == operation && !edit.done) {
                 edit.withdrawing = true;
+                edit.withdrawing();
                 part = edit.part;
             } else if (part != null && edit.part == part && edit.current != null) {
                 reverting.add(edit.current);
@@ -221,6 +238,22 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
             part.withdrawn = true;
         }
         return reverting;
+    }
+
+    @Override
+    public final @Nullable Correction correction(Object operation) {
+        for (PendingEdit edit : reverts) {
+            if (edit.current == operation && !edit.done) {
+                return edit.correction();
+            }
+        }
+        return null;
+    }
+
+    private void forgetDoneReverts() {
+        while (!reverts.isEmpty() && reverts.getFirst().done) {
+            reverts.removeFirst();
+        }
     }
 
     @Override

@@ -31,6 +31,8 @@ final class WriteHistory {
         /** The operation while it is pending. */
         @Nullable
         Object operation;
+        /** Whether its operation is being withdrawn, or has been. */
+        boolean withdrawing;
         /** Once the write has been withdrawn, the one that was below it. */
         @Nullable
         Write successor;

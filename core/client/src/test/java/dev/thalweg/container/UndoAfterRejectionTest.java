@@ -161,19 +161,50 @@ class UndoAfterRejectionTest {
     }
 
     @Test
-    void aPendingUndoDoesNotLeaveTheRejectedValue() {
+    void aPendingUndoDoesNotSendTheRejectedValue() {
         Author author = new Author();
-        int mapCellAndMatrix = 0b100011;
-        author.edit(false, () -> author.write(mapCellAndMatrix, 0, "accepted"));
+        int keysCellsAndStyles = 0b10111011;
+        author.edit(false, () -> author.write(keysCellsAndStyles, 0, "accepted"));
         List<JsonValue> accepted = author.state();
-        author.edit(true, () -> author.write(mapCellAndMatrix, 0, "refused"));
-        author.edit(false, () -> author.write(mapCellAndMatrix, 0, "undone"));
+        author.edit(true, () -> author.write(keysCellsAndStyles, 0, "refused"));
+        author.edit(false, () -> author.write(keysCellsAndStyles, 0, "undone"));
         List<JsonValue> undone = author.state();
         author.undo.undoOperation();
         author.settle();
         assertThat(author.state()).isEqualTo(accepted);
+        assertThat(author.rig.operations()).asString().contains("undone").doesNotContain("refused");
         author.undo.redoOperation();
         assertThat(author.state()).isEqualTo(undone);
+    }
+
+    @Test
+    void aPendingUndoOfARemovalBringsBackOnlyWhatWasAccepted() {
+        Author author = new Author();
+        List<JsonValue> first = author.state();
+        author.edit(true, () -> {
+            author.string.insertText(2, "refused");
+            author.string.annotateRange(0, 1, JsonObject.of("style", JsonValue.of("refused")));
+            author.matrix.insertRows(1, 1);
+            author.matrix.setCell(1, 0, JsonValue.of("refused"));
+            author.directory.getSubDirectory("folder").set("key", JsonValue.of("refused"));
+            author.directory.getSubDirectory("folder").set("new", JsonValue.of("refused"));
+        });
+        author.edit(false, () -> {
+            author.string.removeText(0, 11);
+            author.matrix.removeRows(0, 2);
+            author.directory.deleteSubDirectory("folder");
+        });
+        author.undo.undoOperation();
+        author.undo.redoOperation();
+        author.undo.undoOperation();
+        author.settle();
+        assertThat(author.state()).isEqualTo(first);
+        assertThat(author.rig.operations()).asString().contains("folder").doesNotContain("refused");
+        assertThat(author.front.rejections).isEqualTo(1);
+        author.undo.redoOperation();
+        author.settle();
+        assertThat(author.string.getText()).isEqualTo("efgh.");
+        assertThat(author.matrix.rowCount()).isZero();
     }
 
     @Test

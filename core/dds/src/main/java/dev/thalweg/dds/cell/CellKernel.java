@@ -5,6 +5,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -71,6 +72,16 @@ final class CellKernel implements Kernel<CellOperation, CellEvent>, EarlierView.
     @Override
     public CellOperation resubmit(CellOperation operation) {
         return operation;
+    }
+
+    @Override
+    public Withdrawal<CellOperation, CellEvent> withdrawal() {
+        return new Withdrawal<>(this) {
+            @Override
+            protected CellOperation writing(CellOperation operation, @Nullable JsonValue value) {
+                return value == null ? new CellOperation.Delete() : new CellOperation.Set(value);
+            }
+        };
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.directory.DirectoryOperation.CreateSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,17 @@ final class DirectoryWithdrawal extends Withdrawal<DirectoryOperation, Directory
         DirectoryNode existing = operation instanceof CreateSubDirectory create ? target.node.latest(create.name())
                 : null;
         return existing == null || existing == child ? operation : null;
+    }
+
+    @Override
+    protected DirectoryOperation writing(DirectoryOperation operation, @Nullable JsonValue value) {
+        String key = operation instanceof DirectoryOperation.Set set ? set.key()
+                : ((DirectoryOperation.Delete) operation).key();
+        DirectoryOperation other = value == null ? new DirectoryOperation.Delete(operation.path(), key)
+                : new DirectoryOperation.Set(operation.path(), key, value);
+        int index = indexOf(operation);
+        targets.set(index, new Target(other, targets.get(index).node, null));
+        return other;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationObserver;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,11 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
             }
         }
         entry.kept = again(entry.operation);
+        WithdrawalObserver.Correction correction = observer instanceof WithdrawalObserver taking
+                ? taking.correction(entry.operation) : null;
+        if (entry.kept != null && correction != null) {
+            entry.kept = writing(entry.kept, correction.value());
+        }
         if (entry.kept != null) {
             report(entry.kept, putBack(entry.kept));
         }
@@ -85,12 +91,13 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
     /** Removes an operation. If it was kept, it must be the newest of those. */
     public final void remove(int index) {
         Entry<O, E> entry = entries.get(index);
-        if (entry.kept != null) {
-            report(entry.kept, setAside(entry.kept));
+        O kept = entry.kept;
+        if (kept != null) {
+            report(kept, setAside(kept));
             entry.kept = null;
         }
         removed.add(entry.operation);
-        discard(entry.operation);
+        discard(kept == null ? entry.operation : kept);
         if (observer instanceof WithdrawalObserver taking) {
             reverting.addAll(taking.withdrawing(entry.operation));
         }
@@ -136,7 +143,12 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
         return operation.repeatable(false) ? operation : null;
     }
 
-    /** Makes the result of {@link #again} pending. */
+    /** Returns a replacement for a write to a key or cell that writes another value, or deletes it for null. */
+    protected @Nullable O writing(O operation, @Nullable JsonValue value) {
+        return operation;
+    }
+
+    /** Makes the result of {@link #again} or {@link #writing} pending. */
     protected List<E> putBack(O operation) {
         return kernel.local(operation);
     }

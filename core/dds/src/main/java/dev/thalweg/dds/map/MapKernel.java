@@ -6,6 +6,7 @@ import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonValue;
@@ -94,6 +95,18 @@ final class MapKernel implements Kernel<MapOperation, MapEvent>, EarlierView.Sou
     @Override
     public MapOperation resubmit(MapOperation operation) {
         return operation;
+    }
+
+    @Override
+    public Withdrawal<MapOperation, MapEvent> withdrawal() {
+        return new Withdrawal<>(this) {
+            @Override
+            protected MapOperation writing(MapOperation operation, @Nullable JsonValue value) {
+                String key = operation instanceof MapOperation.Set set ? set.key()
+                        : ((MapOperation.Delete) operation).key();
+                return value == null ? new MapOperation.Delete(key) : new MapOperation.Set(key, value);
+            }
+        };
     }
 
     @Override

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixEvent> {
     private final MatrixKernel kernel;
     private final Set<Object> lostLines = new HashSet<>();
+    /* The lines that a pending undo has inserted in the place of lost ones. */
+    private final Set<Object> lostCopies = new HashSet<>();
     /* The removed edits of rows and columns, and the pending ones before them. */
     private final Map<Stamp, @Nullable Stamp> before = new HashMap<>();
     /* The axes whose removed lines return. */
@@ -47,6 +49,10 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
     protected @Nullable MatrixOperation again(MatrixOperation operation) {
         Write write = operation.write;
         if (write == null) {
+            if (operation.axis != null && operation.stamps.size() == 1
+                    && !correctUndo(operation.axis.sequence, operation.stamps.get(0))) {
+                operation.edits.forEach(edit -> lostCopies.add(((SequenceEdit.Insert) edit).content()));
+            }
             // A store lacks the cells that an undo has copied into removed lines. The originals must keep them.
             Axis crossing = operation.axis == kernel.rows ? kernel.columns : kernel.rows;
             return mayBeUndone.contains(operation) && returning.contains(crossing) ? null : operation;
@@ -56,7 +62,12 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
         }
         write.afterRows = remaining(write.afterRows);
         write.afterColumns = remaining(write.afterColumns);
-        return lostLines.contains(write.row.lines) || lostLines.contains(write.column.lines) ? null : operation;
+        // The rest of such an undo stays. Its writes to these lines are dropped when they are resubmitted.
+        return isIn(lostLines, write) || write.restores == null && isIn(lostCopies, write) ? null : operation;
+    }
+
+    private static boolean isIn(Set<Object> lines, Write write) {
+        return lines.contains(write.row.lines) || lines.contains(write.column.lines);
     }
 
     /* An undo that would bring back a withdrawn value brings back the one before it. */

@@ -178,6 +178,11 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
                     default -> operation;
                 };
             }
+
+            @Override
+            protected @Nullable OrMapOperation writing(OrMapOperation operation, @Nullable JsonValue value) {
+                return value == null ? OrMapKernel.this.remove(operation.key()) : write(operation.key(), value, 0);
+            }
         };
     }
 

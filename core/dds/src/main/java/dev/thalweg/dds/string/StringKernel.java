@@ -294,7 +294,11 @@ final class StringKernel
                         return null;
                     }
                 }
-                return operation.reverts != null && operation.reverts.rolledBack ? null : operation;
+                if (operation.reverts != null && operation.reverts.rolledBack) {
+                    return null;
+                }
+                operation.stamps.forEach(stamp -> correctUndo(sequence, stamp));
+                return operation;
             }
         };
     }

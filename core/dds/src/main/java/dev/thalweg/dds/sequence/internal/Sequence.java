@@ -196,6 +196,8 @@ public final class Sequence {
             throw new IllegalStateException("edit " + sequenceNumber + " is not the oldest pending one");
         }
         stamp.tracked = null;
+        stamp.original = null;
+        stamp.reverted = null;
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         if (stamp.edit == null) {
@@ -579,7 +581,7 @@ public final class Sequence {
         }
     }
 
-    private static JsonObject withPending(Run run) {
+    static JsonObject withPending(Run run) {
         return withPending(run, Integer.MAX_VALUE);
     }
 
@@ -602,7 +604,7 @@ public final class Sequence {
         return properties;
     }
 
-    private void show(Run run, JsonObject properties) {
+    void show(Run run, JsonObject properties) {
         JsonObject previous = run.properties;
         run.properties = properties;
         if (run.shown > 0) {

@@ -4,6 +4,9 @@ import dev.thalweg.dds.ChannelEvent;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import java.util.List;
 
 /**
@@ -22,6 +25,46 @@ public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends C
         super(kernel);
         this.kernel = kernel;
         this.queue = queue;
+    }
+
+    /**
+     * Keeps a pending edit of an undo from bringing back what the withdrawn edits have written. Must be called for the
+     * edits in their order.
+     *
+     * @return false if nothing is left of it
+     */
+    protected static boolean correctUndo(Sequence sequence, Stamp stamp) {
+        Run original = stamp.original;
+        Stamp reverted = stamp.reverted;
+        if (original != null && original.pending() && original.parent == null) {
+            sequence.revoke(stamp);
+            return false;
+        }
+        List<Run> runs = original == null && reverted == null ? List.of() : stamp.inOrder();
+        if (original != null && stamp.edit instanceof SequenceEdit.Insert insert) {
+            JsonObject properties = Sequence.withPending(original, stamp.order);
+            stamp.edit = new SequenceEdit.Insert(insert.position(), insert.content(), insert.length(), properties);
+            for (Run run : runs) {
+                run.oldProperties = properties;
+                run.sequencedProperties = properties;
+            }
+        } else if (reverted != null && reverted.pending() && !runs.isEmpty()
+                && stamp.edit instanceof SequenceEdit.Annotate annotate) {
+            JsonObject before = Sequence.withPending(runs.get(0), reverted.order);
+            JsonObject.Builder values = JsonObject.builder();
+            for (int i = 0; i < annotate.values().size(); i++) {
+                JsonValue value = before.get(annotate.values().name(i));
+                values.put(annotate.values().name(i), value == null ? JsonNull.NULL : value);
+            }
+            stamp.edit = new SequenceEdit.Annotate(annotate.start(), annotate.end(), values.build(), JsonObject.EMPTY);
+        }
+        for (Run run : runs) {
+            JsonObject shown = Sequence.withPending(run);
+            if (!shown.equals(run.properties)) {
+                sequence.show(run, shown);
+            }
+        }
+        return true;
     }
 
     @Override

@@ -19,7 +19,8 @@ public final class Stamp extends RunSet {
     }
 
     /** The edit as it was made or received, or null if it only reserves a place among the pending edits. */
-    final @Nullable SequenceEdit edit;
+    @Nullable
+    SequenceEdit edit;
     /** What was sent in its place after a reconnect: any number of edits that do not affect each other's positions. */
     @Nullable
     List<SequenceEdit> rewritten;
@@ -28,6 +29,12 @@ public final class Stamp extends RunSet {
     /** While it is pending, what reverts it. */
     @Nullable
     Tracked tracked;
+    /** While it is a pending undo: the removed run that it copies, if that has pending edits. */
+    @Nullable
+    Run original;
+    /** While it is a pending undo of a pending annotation: that one. */
+    @Nullable
+    Stamp reverted;
     /** Whether a summary had only the effect of the edit, so that its positions must be computed. */
     boolean reconstructed;
     int sequenceNumber = PENDING;

@@ -99,12 +99,15 @@ public final class Tracked extends RunSet {
             return;
         }
         List<SequenceEdit> edits = new ArrayList<>();
+        Run right = null;
         for (int i = runs.size() - 1; i >= 0; i--) {
             if (runs.get(i).shown > 0) {
-                addInverse(runs.get(i), edits);
+                addInverse(runs.get(i), right, edits);
+                right = runs.get(i);
             }
         }
-        edits.forEach(editor::apply);
+        Stamp annotation = edit instanceof SequenceEdit.Annotate && stamp != null && stamp.pending() ? stamp : null;
+        edits.forEach(inverse -> editor.apply(inverse).reverted = annotation);
     }
 
     /** Makes the undo of a pending edit independent of the earlier ones that have been withdrawn. */
@@ -123,7 +126,7 @@ public final class Tracked extends RunSet {
             gap = sequence.positions().gapAnchor(
                     behind ? RunTree.before(last, view) + last.lengthIn(view) : RunTree.before(runs.get(0), view), view,
                     behind);
-        } else if (edit instanceof SequenceEdit.Annotate annotate) {
+        } else if (own.edit instanceof SequenceEdit.Annotate annotate) {
             for (Run run : runs) {
                 Tag others = null;
                 for (Tag tag = run.tags; tag != null; tag = tag.next()) {
@@ -135,7 +138,7 @@ public final class Tracked extends RunSet {
         }
     }
 
-    private void addInverse(Run run, List<SequenceEdit> edits) {
+    private void addInverse(Run run, @Nullable Run right, List<SequenceEdit> edits) {
         int start = RunTree.shownBefore(run);
         int end = start + run.length;
         SequenceEdit last = edits.isEmpty() ? null : edits.get(edits.size() - 1);
@@ -154,7 +157,9 @@ public final class Tracked extends RunSet {
         JsonObject values = tag == null ? JsonObject.EMPTY
                 : Properties.reverting(tag.before(), tag.after(), run.properties);
         if (values.size() > 0) {
-            if (last instanceof SequenceEdit.Annotate next && next.start() == end && next.values().equals(values)) {
+            // The withdrawal of another pending annotation may change the values for this run only.
+            if (last instanceof SequenceEdit.Annotate next && next.start() == end && next.values().equals(values)
+                    && run.pendingAnnotations <= 1 && right != null && right.pendingAnnotations <= 1) {
                 end = next.end();
                 edits.remove(edits.size() - 1);
             }
@@ -178,6 +183,7 @@ public final class Tracked extends RunSet {
                     : run.content instanceof Units units ? units.copy(run.start, run.start + run.length) : run.content;
             int position = restored + (places[i] == places[nearest] ? start : places[i]);
             Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties));
+            stamp.original = stamp.pending() && (run.pending() || run.pendingAnnotations > 0) ? run : null;
             // The editor of a matrix submits each edit at once, so that its stamp may have expired.
             Run copy = content instanceof Units units ? units.run(0) : null;
             inherit(run, copy == null ? stamp.get(0) : copy);
