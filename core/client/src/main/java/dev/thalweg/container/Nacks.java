@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
@@ -47,7 +46,7 @@ final class Nacks {
             delay.cancel();
             delay = null;
         }
-        container.submissions.pending.waiting.clear();
+        container.submissions.pending.needResubmission();
     }
 
     void received(List<Nack> nacks) {
@@ -125,7 +124,8 @@ final class Nacks {
             submissions.separate(first.parts.size());
         }
         submissions.window.rejected();
-        if (Rejections.isResumable(nack) && first.isUnacknowledged() && !awaitsResult()) {
+        // Queues, task managers and their like expect that they are resubmitted only after their client has left.
+        if (Rejections.isResumable(nack) && first.isUnacknowledged() && !submissions.awaitsResult()) {
             rejection = null;
             resumeAt = first.nextCsn();
             submissions.pause();
@@ -136,17 +136,11 @@ final class Nacks {
         } else {
             connection.reconnect(failure(nack, 0), 0);
         }
-        if (known && !container.disposed()) {
+        if (!known) {
+            submissions.pending.needResubmission();
+        } else if (!container.disposed()) {
             Withdrawing.run(container, Rejections.read(nack), Math.max(1, first.parts.size()));
         }
-    }
-
-    /* Queues, task managers and their like expect that they are resubmitted only after their client has left. */
-    private boolean awaitsResult() {
-        boolean[] found = {false};
-        container.submissions.forEach(operation -> found[0] |= operation instanceof PendingOp.Edit edit
-                && !edit.operation().repeatable(false) && ChannelDriver.positional(edit.owner().object()) == null);
-        return found[0];
     }
 
     private void resumeIfDue() {
@@ -156,8 +150,8 @@ final class Nacks {
         int clientSequenceNumber = resumeAt;
         resumeAt = 0;
         container.flush();
-        if (!awaitsResult() && connection.rewind(clientSequenceNumber)) {
-            container.inbound.resubmit();
+        if (!container.submissions.awaitsResult() && connection.rewind(clientSequenceNumber)) {
+            container.submissions.resume();
             // The service may have ignored a noop, too.
             container.noops.received();
         } else {

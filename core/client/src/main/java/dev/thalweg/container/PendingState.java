@@ -17,6 +17,11 @@ final class PendingState {
     final ArrayDeque<PendingBatch> cancelled = new ArrayDeque<>();
     /** The newest of the {@link #batches} if the {@link SendWindow} has no room for them on the current connection. */
     final ArrayDeque<PendingBatch> waiting = new ArrayDeque<>();
+    /**
+     * Whether the service has ignored all batches after a rejection, and they can be sent again as they are. They are all
+     * {@link #waiting} then.
+     */
+    boolean intact;
     private int count;
 
     /** Returns the number of pending operations. */
@@ -26,7 +31,31 @@ final class PendingState {
 
     /** Removes the oldest batch, which has not been sent. */
     void removeFirst() {
-        count -= batches.removeFirst().operations.size();
+        PendingBatch first = batches.removeFirst();
+        count -= first.operations.size();
+        if (waiting.peekFirst() == first) {
+            waiting.removeFirst();
+        }
+    }
+
+    /** Notes that the service has ignored the batches in flight, which wait again. */
+    void ignored() {
+        ArrayDeque<PendingBatch> sent = new ArrayDeque<>();
+        for (PendingBatch batch : batches) {
+            if (batch == waiting.peekFirst()) {
+                break;
+            }
+            batch.ignored();
+            sent.addFirst(batch);
+        }
+        sent.forEach(waiting::addFirst);
+        intact = true;
+    }
+
+    /** Notes that no batch is sent before all have been resubmitted. */
+    void needResubmission() {
+        intact = false;
+        waiting.clear();
     }
 
     void addFirst(PendingBatch batch) {
@@ -46,6 +75,9 @@ final class PendingState {
 
     void add(PendingBatch batch) {
         batches.add(batch);
+        if (intact) {
+            waiting.add(batch);
+        }
         count += batch.operations.size();
     }
 
@@ -115,7 +147,7 @@ final class PendingState {
         all.addAll(batches);
         cancelled.clear();
         batches.clear();
-        waiting.clear();
+        needResubmission();
         count = 0;
         return all;
     }

@@ -45,6 +45,6 @@ final class SendWindow {
     /** Removes and returns a waiting batch for which there is room now, or null. */
     @Nullable
     PendingBatch next() {
-        return pending.batches.size() - waiting.size() < limit ? waiting.pollFirst() : null;
+        return limit == 0 || pending.batches.size() - waiting.size() < limit ? waiting.pollFirst() : null;
     }
 }

@@ -108,6 +108,12 @@ final class StoreFormat {
         if (json.optionalBool("reset", false)) {
             copy.replaceBatches(new ArrayList<>());
         }
+        for (String id : json.optionalArray("withdrawn").strings()) {
+            int index = copy.indexOf(id);
+            if (index >= 0) {
+                copy.batches.remove(index);
+            }
+        }
         for (JsonValue value : json.array("batches").values()) {
             StoredBatch batch = StoredBatch.read(value);
             copy.batches.add(interrupted ? withoutState(batch) : batch);
@@ -203,15 +209,18 @@ final class StoreFormat {
     /**
      * Returns a record with changes of a copy.
      *
-     * @param messages the number of its messages that earlier records have
-     * @param batches  the same for its batches, or -1 to replace theirs
-     * @param unsent   whether its unsent edits have changed
+     * @param messages  the number of its messages that earlier records have
+     * @param batches   the same for its batches, or -1 to replace theirs
+     * @param withdrawn the ids of the batches that earlier records have and the copy lacks
+     * @param unsent    whether its unsent edits have changed
      */
-    static byte[] changes(int number, StoredCopy copy, int messages, int batches, boolean unsent) {
-        return Utf8.encode(changesText(number, copy, messages, batches, unsent));
+    static byte[] changes(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
+            boolean unsent) {
+        return Utf8.encode(changesText(number, copy, messages, batches, withdrawn, unsent));
     }
 
-    private static String changesText(int number, StoredCopy copy, int messages, int batches, boolean unsent) {
+    private static String changesText(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
+            boolean unsent) {
         StringBuilder texts = new StringBuilder("\n");
         JsonWriter writer = begin(number, Outbox.part(copy.messages, messages, copy.messages.size()));
         writer.name("clientId").string(copy.clientId).name("readOnly").bool(copy.readOnly);
@@ -220,6 +229,9 @@ final class StoreFormat {
         }
         if (copy.listening) {
             writer.name("listening").bool(true);
+        }
+        if (!withdrawn.isEmpty()) {
+            writer.name("withdrawn").value(JsonArray.ofStrings(withdrawn));
         }
         writer.name("reset").bool(batches < 0).name("batches").beginArray();
         for (int i = Math.max(0, batches); i < copy.batches.size(); i++) {
@@ -247,14 +259,14 @@ final class StoreFormat {
         for (StoredCopy state : states) {
             boolean returned = !state.unsent.isEmpty();
             String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
-            String changes = changesText(2, state, 0, -1, returned);
+            String changes = changesText(2, state, 0, -1, List.of(), returned);
             if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
                 writer.beginArray().number(summary.length()).number(changes.length()).endArray();
                 texts.append(summary).append(changes);
             } else if (returned) {
                 StoredCopy edits = new StoredCopy();
                 edits.unsent = state.unsent;
-                changes = changesText(1, edits, 0, -1, true);
+                changes = changesText(1, edits, 0, -1, List.of(), true);
                 writer.beginArray().number(changes.length()).endArray();
                 texts.append(changes);
             }

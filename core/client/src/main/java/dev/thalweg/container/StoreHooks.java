@@ -36,8 +36,12 @@ interface StoreHooks {
     /** Sends all pending batches on a new connection. */
     void resubmit();
 
-    /** Called when pending batches have been withdrawn. */
-    void withdrawn();
+    /**
+     * Called when pending batches have been withdrawn.
+     *
+     * @param only the id of the batch if it was only one, and the others have not changed; otherwise null
+     */
+    void withdrawn(@Nullable String only);
 
     /** Adds a blob to the document, also without a connection. */
     void uploadBlob(byte[] bytes, Outcome<Handle> outcome);

@@ -49,7 +49,11 @@ final class StoreSlot {
     private int batchReplacements;
     private int unsentReplacements;
     private int messages;
+    /* This includes the withdrawn ones. */
     private int batches;
+    private int withdrawn;
+    /* The size of the first record after the summary, in bytes. */
+    private double firstBytes;
     /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
     private @Nullable Consumer<List<JournalEntry>> inDoubt;
 
@@ -124,7 +128,7 @@ final class StoreSlot {
     /* Returns a task that notes that the stream has what a copy has now. */
     private Runnable note(StoredCopy source) {
         int[] counts = {source.baseReplacements, source.batchReplacements, source.unsentReplacements,
-            source.messages.size(), source.batches.size()};
+            source.messages.size(), source.batches.size() + source.withdrawn.size(), source.withdrawn.size()};
         return () -> {
             written = source;
             baseReplacements = counts[0];
@@ -132,6 +136,7 @@ final class StoreSlot {
             unsentReplacements = counts[2];
             messages = counts[3];
             batches = counts[4];
+            withdrawn = counts[5];
         };
     }
 
@@ -150,7 +155,11 @@ final class StoreSlot {
             }));
             return;
         }
-        boolean whole = source != written || source.baseReplacements != baseReplacements;
+        boolean reset = source.batchReplacements != batchReplacements || source.lastWithdrawn >= batches;
+        // Each rejection can replace all batches, and brings no message that would make a new summary due.
+        boolean whole = source != written || source.baseReplacements != baseReplacements
+                || reset && !source.batches.isEmpty() && recordBytes > MIN_BYTES + 4 * (summaryBytes + firstBytes);
+        reset |= whole;
         StoredSummary base = whole ? source.base : null;
         state.unsent = source.hasEdits();
         List<byte[]> records = new ArrayList<>();
@@ -158,7 +167,8 @@ final class StoreSlot {
             records.add(LogRecord.encode("", state, StoreFormat.summary(number + 1, base, source.atStart)));
         }
         byte[] changes = LogRecord.encode("", state, StoreFormat.changes(number + records.size() + 1, source,
-                whole ? 0 : messages, whole || source.batchReplacements != batchReplacements ? -1 : batches,
+                whole ? 0 : messages, reset ? -1 : batches - source.withdrawn.size(),
+                reset ? List.of() : Outbox.part(source.withdrawn, withdrawn, source.withdrawn.size()),
                 whole || source.unsentReplacements != unsentReplacements));
         records.add(changes);
         int size = Math.max(changes.length, records.get(0).length);
@@ -175,6 +185,7 @@ final class StoreSlot {
             if (base != null) {
                 summaryBytes = records.get(0).length;
                 recordBytes = 0;
+                firstBytes = changes.length;
             }
             recordBytes += changes.length;
             note.run();
@@ -204,7 +215,8 @@ final class StoreSlot {
         });
         // After this record, a client that still uses the stream without a claim continues in another one.
         state.unsent = false;
-        byte[] end = LogRecord.encode("", state, StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, true));
+        byte[] end = LogRecord.encode("", state,
+                StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, List.of(), true));
         store.journal.append(stream, version, List.of(end),
                 Outcome.then(done, extent -> store.journal.delete(stream, done)));
     }

@@ -123,8 +123,10 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
      * includes the withdrawn ones, and the service would have them in another.
      */
     @Override
-    public void withdrawn() {
-        rebase(container.sequenceNumber(), container.sequenceNumber());
+    public void withdrawn(@Nullable String only) {
+        if (only == null || !copy.withdraw(only)) {
+            rebase(container.sequenceNumber(), container.sequenceNumber());
+        }
         changed(true);
         if (owner != null) {
             unstoredWithdrawals++;
@@ -422,6 +424,9 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         List<PendingOp> rest = new ArrayList<>();
         PendingBatch remainder = new PendingBatch(rest, marks.batchId());
         remainder.inherited = true;
+        if (submissions.pending.intact) {
+            submissions.pending.needResubmission();
+        }
         for (PendingBatch batch : due(marks)) {
             submissions.pending.removeFirst();
             remainder.reference = batch.reference;

@@ -30,6 +30,10 @@ final class StoredCopy {
      * because the positions in later ones depend on them.
      */
     List<StoredBatch> batches = new ArrayList<>();
+    /** The ids of the batches that were removed one by one since the last replacement, oldest first. */
+    List<String> withdrawn = new ArrayList<>();
+    /** How many batches were added before the last of these since that replacement, or -1 if there is none. */
+    int lastWithdrawn = -1;
     int batchReplacements;
 
     /** The edits that cannot be sent, until the application has received them. */
@@ -107,7 +111,30 @@ final class StoredCopy {
 
     void replaceBatches(List<StoredBatch> all) {
         batches = all;
+        withdrawn = new ArrayList<>();
+        lastWithdrawn = -1;
         batchReplacements++;
+    }
+
+    /** Removes the oldest batch that is not acknowledged, on which no other depends. Returns false if it is missing. */
+    boolean withdraw(String id) {
+        int index = indexOf(id);
+        if (index >= 0) {
+            batches.remove(index);
+            lastWithdrawn = index + withdrawn.size();
+            withdrawn.add(id);
+        }
+        return index >= 0;
+    }
+
+    /** Returns the index of a batch, or -1. */
+    int indexOf(String id) {
+        for (int i = 0; i < batches.size(); i++) {
+            if (batches.get(i).id.equals(id)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     void replaceUnsent(List<UnsentEdit> all) {

@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.container.internal.BatchOrder;
 import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.json.JsonObject;
@@ -50,6 +51,7 @@ final class Submissions implements BatchOrder {
     private boolean withheld;
     /* Whether a message is being acknowledged, whose later operations may become pending again. */
     private boolean acknowledging;
+    private boolean mayAwaitResult;
     private int made;
     private int rejected;
     private int separate;
@@ -118,11 +120,26 @@ final class Submissions implements BatchOrder {
     }
 
     void submit(PendingOp operation) {
+        mayAwaitResult |= awaitsResult(operation);
         outbox.add(operation);
         if (!dirty) {
             dirty = true;
             container.events.tell(new ContainerEvent.Dirty());
         }
+    }
+
+    /** Returns whether an operation of a queue, a task manager or their like is pending. */
+    boolean awaitsResult() {
+        if (mayAwaitResult) {
+            mayAwaitResult = false;
+            forEach(operation -> mayAwaitResult |= awaitsResult(operation));
+        }
+        return mayAwaitResult;
+    }
+
+    private static boolean awaitsResult(PendingOp operation) {
+        return operation instanceof PendingOp.Edit edit && !edit.operation().repeatable(false)
+                && ChannelDriver.positional(edit.owner().object()) == null;
     }
 
     /** Adds an operation that the next one depends on. No listener runs between them. */
@@ -258,6 +275,9 @@ final class Submissions implements BatchOrder {
      */
     void withhold() {
         withheld = true;
+        if (pending.intact) {
+            pending.needResubmission();
+        }
         container.inbound.afterMessage(() -> {
             if (withheld && container.connection.sends()) {
                 container.connection.reconnect(Failure.temporary(0, "edits were concurrent to a change of a schema"),
@@ -266,11 +286,30 @@ final class Submissions implements BatchOrder {
         });
     }
 
-    /** Sends nothing until the next resubmission, because the service has ignored all pending batches. */
+    /** Sends nothing until {@link #resume}, because the service has ignored all pending batches. */
     void pause() {
+        pending.ignored();
+        if (withheld) {
+            pending.needResubmission();
+        }
         withheld = true;
-        pending.waiting.clear();
-        pending.batches.forEach(PendingBatch::ignored);
+    }
+
+    /** Sends the pending batches again on the same connection. */
+    void resume() {
+        if (pending.intact) {
+            pending.intact = false;
+            withheld = false;
+            writeWaiting();
+        } else {
+            container.inbound.resubmit();
+        }
+    }
+
+    private void writeWaiting() {
+        for (PendingBatch next = window.next(); next != null && !withheld; next = window.next()) {
+            write(next);
+        }
     }
 
     /** See {@link Container#propose}. */
@@ -437,9 +476,7 @@ final class Submissions implements BatchOrder {
         if (context.clientId().equals(container.connection.clientId())) {
             container.connection.progress();
             window.acknowledged();
-            for (PendingBatch next = window.next(); next != null && !withheld; next = window.next()) {
-                write(next);
-            }
+            writeWaiting();
         }
         notifyIfSaved();
     }

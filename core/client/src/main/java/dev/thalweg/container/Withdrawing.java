@@ -7,8 +7,11 @@ import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +26,15 @@ import org.jspecify.annotations.Nullable;
  * A batch stays or goes as a whole, because it may be a transaction. It needs a withdrawn one if it edits a channel
  * that this has created, has the handle of such a channel or of a blob, or if the Withdrawal of a kernel says so.
  * The listeners of data structures run when all channels and the store have their new state.
+ *
+ * That takes time in proportion to all pending batches. If there are many, two shortcuts keep a series of rejections from
+ * taking quadratic time. A batch on which no other depends is removed alone. And if the token does not permit a part, all
+ * batches that edit this part are removed at once, because the service would reject each.
  */
 final class Withdrawing {
+    /** The number of pending batches above which the shortcuts are taken. */
+    static final int MANY = 16;
+
     private static final String NEEDS = "it needs an edit that was rejected";
 
     /** The pending operations of a channel, and the withdrawal of those from an index on. */
@@ -74,18 +84,23 @@ final class Withdrawing {
         if (reason != null) {
             submissions.returns.rejecting();
         }
-        submissions.pending.forEach(operation -> {
-            if (operation instanceof PendingOp.Edit edit) {
-                channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
-            }
-        });
-        List<PendingBatch> batches = submissions.takeSeparately();
+        PendingBatch first = submissions.pending.batches.peekFirst();
+        boolean many = reason != null && first != null && submissions.pending.batches.size() > MANY;
+        Channel forbidden = many && first != null ? forbidden(first) : null;
+        PendingBatch alone = many && first != null && forbidden == null && count == 1 && beginAlone(first) ? first
+                : null;
+        if (alone == null) {
+            channels.clear();
+            submissions.pending.forEach(this::note);
+        }
+        List<PendingBatch> batches = alone == null ? submissions.takeSeparately() : List.of(alone);
         int newest = 0;
         for (int i = 0; i < batches.size(); i++) {
             PendingBatch batch = batches.get(i);
             List<Integer> indexes = indexes(batch);
-            if (reason == null || i < count || !keep(batch, indexes)) {
-                remove(batch, indexes, i < count && reason != null ? reason : NEEDS);
+            boolean rejected = i < count || forbidden != null && forbidden == forbidden(batch);
+            if (reason == null || rejected || !keep(batch, indexes)) {
+                remove(batch, indexes, rejected && reason != null ? reason : NEEDS);
                 newest = Math.max(newest, batch.number);
             }
         }
@@ -98,7 +113,7 @@ final class Withdrawing {
             }
         });
         if (container.store != null) {
-            container.store.withdrawn();
+            container.store.withdrawn(alone == null ? null : alone.batchId);
         }
         others.addAll(allocations);
         for (int i = others.size() - 1; i >= 0; i--) {
@@ -111,6 +126,60 @@ final class Withdrawing {
             container.inbound
                     .afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), batches.get(0).number));
         }
+    }
+
+    private void note(PendingOp operation) {
+        if (operation instanceof PendingOp.Edit edit) {
+            channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
+        }
+    }
+
+    /* Takes the oldest batch from the pending ones if the others can be sent as they are without it. */
+    private boolean beginAlone(PendingBatch first) {
+        if (!submissions.pending.intact || first.parts.size() > 1) {
+            return false;
+        }
+        for (PendingOp operation : first.operations) {
+            if (!(operation instanceof PendingOp.Edit edit) || edit.owner().quarantine() != null) {
+                return false;
+            }
+            note(operation);
+        }
+        for (Map.Entry<Channel, Edited> entry : channels.entrySet()) {
+            SharedObject<?, ?> object = entry.getKey().object();
+            Edited channel = entry.getValue();
+            if (object != null && channel.operations.size() < entry.getKey().pendingCount()) {
+                channel.withdrawal = ChannelDriver.withdrawOldest(object, channel.operations);
+                if (channel.withdrawal == null) {
+                    return false;
+                }
+            }
+        }
+        submissions.pending.removeFirst();
+        return true;
+    }
+
+    /* Returns the first initial object that a batch edits although the token does not permit that, or null. */
+    private @Nullable Channel forbidden(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation instanceof PendingOp.Edit edit && !edit.automatic() && isForbidden(edit.owner())
+                    && !mayBelongToAnotherPart(edit.operation().toJson())) {
+                return edit.owner();
+            }
+        }
+        return null;
+    }
+
+    private boolean isForbidden(Channel channel) {
+        String part = channel.key();
+        return part != null && !container.connection.scopes.isEmpty()
+                && !WriteScopes.allow(container.connection.scopes, part);
+    }
+
+    /* These are a string's operations on intervals, and its empty groups. */
+    private static boolean mayBelongToAnotherPart(JsonValue operation) {
+        return StoredOperation.string(operation, "type").equals("act")
+                || operation instanceof JsonObject group && JsonArray.of().equals(group.get("ops"));
     }
 
     /* Returns the index of each operation among those of its channel. */

@@ -250,6 +250,12 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         return null;
     }
 
+    @Override
+    public final boolean isReverting() {
+        forgetDoneReverts();
+        return !reverts.isEmpty();
+    }
+
     private void forgetDoneReverts() {
         while (!reverts.isEmpty() && reverts.getFirst().done) {
             reverts.removeFirst();

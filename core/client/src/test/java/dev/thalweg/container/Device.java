@@ -36,6 +36,8 @@ final class Device {
     /** Whether claims exclude each other. Browsers have no locks outside of secure contexts. */
     boolean locks = true;
     boolean full;
+    /** The number of bytes that programs have appended. */
+    long written;
     /** The streams and versions of the records that cannot be read, as {@code STREAM#VERSION}. */
     final Set<String> damaged = new HashSet<>();
     /** The sizes of the blobs that the service refuses, with its responses. */
@@ -236,6 +238,7 @@ final class Device {
                 if (full) {
                     result.failed(Failure.temporary(507, "the disk is full"));
                 } else {
+                    written += records.stream().mapToInt(record -> record.length).sum();
                     disk.append(stream, expected, records, result);
                 }
             });

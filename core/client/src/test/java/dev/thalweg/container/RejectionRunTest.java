@@ -4,12 +4,23 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.cell.SharedCell;
+import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.undo.UndoRedoStackManager;
+import java.util.List;
+import java.util.Random;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RejectionRunTest {
     private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new));
     private final RejectingFront front = new RejectingFront(rig);
-    private final Device.Program program = new Device(rig, MarkedEdit.SCHEMA).open(true);
+    private final Device device = new Device(rig, MarkedEdit.SCHEMA);
+    private final Device.Program program = device.open(true);
     private final Rig.Peer author = rig.join();
     private final Rig.Peer other = rig.join();
 
@@ -99,6 +111,112 @@ class RejectionRunTest {
         author.container.propose("colour", JsonValue.of("teal"));
         rig.service.advance(20_000);
         assertThat(author.container.clientId()).isNotNull().isNotEqualTo(clientId);
+    }
+
+    @Test
+    void theStoreWritesInProportionToTheRejections() {
+        Container container = program.container();
+        container.onReturnedWork(work -> {});
+        long[] written = new long[2];
+        for (int round = 0; round < 2; round++) {
+            long before = device.written;
+            offline(container, 100 << 2 * round, i -> get(container, SharedMap.TYPE).set("row" + i, value(i % 4 != 0)));
+            written[round] = device.written - before;
+        }
+        assertThat(front.rejections).isEqualTo(375);
+        assertThat(written[1]).isLessThan(6 * written[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void manyRejectionsLeaveWhatTheAcceptedEditsHaveWritten(int seed) {
+        Random random = new Random(seed);
+        Container control = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new))
+                .create().container;
+        Container container = seed % 3 == 0 ? author.container : program.container();
+        UndoRedoStackManager undo = new UndoRedoStackManager(container);
+        for (Container each : List.of(control, container)) {
+            get(each, SharedMatrix.TYPE).insertRows(0, 2);
+            get(each, SharedMatrix.TYPE).insertCols(0, 1);
+        }
+        rig.service.advance(1_000);
+        List<JsonValue> first = snapshots(container);
+        undo.track(get(container, SharedMap.TYPE));
+        undo.track(get(container, SharedDirectory.TYPE));
+        undo.track(get(container, SharedCell.TYPE));
+        undo.track(get(container, SharedCounter.TYPE));
+        undo.track(get(container, SharedMatrix.TYPE));
+        undo.track(get(container, SharedString.TYPE));
+        if (seed % 3 == 2) {
+            container.onRejectedEdit(edit -> program.killed |= program.rejected.size() == 10);
+        }
+        offline(container, 80, i -> {
+            int bits = random.nextInt(1 << 12) & random.nextInt(1 << 12);
+            boolean forbidden = random.nextBoolean();
+            container.runTransaction(() -> write(container, bits, JsonValue.of(forbidden ? "forbidden" : "v" + i)));
+            if (!forbidden) {
+                write(control, bits, JsonValue.of("v" + i));
+            }
+        });
+        if (program.killed) {
+            program.kill();
+            device.open(true);
+            rig.service.advance(60_000);
+        } else {
+            assertThat(snapshots(container)).isEqualTo(snapshots(control));
+        }
+        assertThat(snapshots(other.container)).isEqualTo(snapshots(control));
+        while (!program.killed && undo.canUndo()) {
+            undo.undoOperation();
+        }
+        assertThat(program.killed || snapshots(container).equals(first)).isTrue();
+    }
+
+    @Test
+    void theEditsOfAPartThatIsNotPermittedAreRejectedAtOnce() {
+        String permitted = author.container.initialObjects().entrySet().stream()
+                .filter(part -> part.getValue() instanceof SharedMap).findFirst().orElseThrow().getKey();
+        LoopbackLink link = rig.service.link(JsonObject.of("id", JsonValue.of("clerk")),
+                List.of(Scopes.READ, "part:write:" + permitted));
+        RecordedOutcome<Container> loaded = new RecordedOutcome<>();
+        Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, MarkedEdit.SCHEMA, loaded);
+        rig.service.advance(1_000);
+        Rig.Peer clerk = new Rig.Peer(link, loaded.get());
+        offline(clerk.container, 90, i -> {
+            if (i % 3 == 0) {
+                get(clerk.container, SharedMap.TYPE).set("row" + i, value(false));
+            } else {
+                get(clerk.container, SharedMatrix.TYPE).insertRows(0, 1);
+            }
+        });
+        assertThat(clerk.rejected).singleElement().satisfies(edit -> assertThat(edit.edits()).hasSize(60)
+                .allMatch(each -> each.reason().startsWith("You may not edit the part")));
+        assertThat(get(clerk.container, SharedMatrix.TYPE).rowCount()).isZero();
+        assertThat(get(other.container, SharedMap.TYPE).size()).isEqualTo(30);
+    }
+
+    /* Writes to some of the structures, as the bits of a number say. */
+    private static void write(Container container, int bits, JsonValue value) {
+        SharedMap map = get(container, SharedMap.TYPE);
+        SharedDirectory directory = get(container, SharedDirectory.TYPE);
+        List<Runnable> edits = List.of(() -> map.set("a", value), () -> map.delete("a"), () -> map.set("b", value),
+                () -> directory.set("a", value), () -> directory.set("b", value),
+                () -> get(container, SharedCell.TYPE).set(value), () -> get(container, SharedCounter.TYPE).increment(3),
+                () -> get(container, SharedMatrix.TYPE).setCell(bits % 2, 0, value));
+        map.set("step", value);
+        for (int i = 0; i < edits.size(); i++) {
+            if ((bits >> i & 1) == 1) {
+                edits.get(i).run();
+            }
+        }
+        if (bits >> 10 == 3) {
+            get(container, SharedString.TYPE).insertText(0, value.toJson());
+        }
+    }
+
+    private static List<JsonValue> snapshots(Container container) {
+        container.initialObjects().values().forEach(object -> object.driver().check());
+        return container.initialObjects().values().stream().map(object -> object.snapshot()).toList();
     }
 
     private int joins() {

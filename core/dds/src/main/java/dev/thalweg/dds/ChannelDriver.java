@@ -100,7 +100,20 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
 
     /** Begins to withdraw some of the newest pending operations of a DDS, which are given oldest first. Internal. */
     static Withdrawal<?, ?> withdraw(SharedObject<?, ?> object, List<ChannelOperation> pending) {
-        return object.startWithdrawal(pending);
+        return object.startWithdrawal(pending, false);
+    }
+
+    /**
+     * Returns a withdrawal of the oldest pending operations of a DDS, which must remove them all, or null if later ones can
+     * depend on them. Nothing has changed until it is finished. Internal.
+     */
+    static @Nullable Withdrawal<?, ?> withdrawOldest(SharedObject<?, ?> object, List<ChannelOperation> oldest) {
+        for (ChannelOperation operation : oldest) {
+            if (!object.canWithdrawAlone(operation)) {
+                return null;
+            }
+        }
+        return object.startWithdrawal(oldest, true);
     }
 
     /** Returns the restores that have changed a DDS. Internal. */

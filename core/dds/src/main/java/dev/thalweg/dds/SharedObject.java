@@ -1,7 +1,9 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
@@ -79,10 +81,16 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return key == null ? id : "\"" + key + "\"";
     }
 
-    final Withdrawal<O, E> startWithdrawal(List<ChannelOperation> pending) {
+    final boolean canWithdrawAlone(ChannelOperation operation) {
+        return kernel instanceof IndependentKernel<O, E> independent && independent.isIndependent(mine(operation))
+                && (observer == null || observer instanceof WithdrawalObserver taking && !taking.isReverting());
+    }
+
+    final Withdrawal<O, E> startWithdrawal(List<ChannelOperation> pending, boolean oldest) {
         List<O> operations = new ArrayList<>();
         pending.forEach(operation -> operations.add(mine(operation)));
-        Withdrawal<O, E> withdrawal = kernel.withdrawal();
+        Withdrawal<O, E> withdrawal = oldest ? ((IndependentKernel<O, E>) kernel).withdrawalOfOldest()
+                : kernel.withdrawal();
         withdrawal.start(operations, observer, this::tell);
         return withdrawal;
     }

@@ -1,10 +1,10 @@
 package dev.thalweg.dds.cell;
 
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a cell: the sequenced value and this client's pending operations. Readers see the result of the
  * newest pending operation.
  */
-final class CellKernel implements Kernel<CellOperation, CellEvent>, EarlierView.Source {
+final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source {
     private final PendingOperations<CellOperation> pending = new PendingOperations<>();
     private @Nullable JsonValue sequenced;
 
@@ -72,6 +72,17 @@ final class CellKernel implements Kernel<CellOperation, CellEvent>, EarlierView.
     @Override
     public CellOperation resubmit(CellOperation operation) {
         return operation;
+    }
+
+    @Override
+    public boolean isIndependent(CellOperation operation) {
+        return true;
+    }
+
+    @Override
+    public List<CellEvent> dropOldest(CellOperation operation) {
+        pending.acknowledge(operation);
+        return pending() ? List.of() : changed(sequenced, true);
     }
 
     @Override

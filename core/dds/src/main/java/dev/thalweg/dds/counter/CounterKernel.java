@@ -1,10 +1,10 @@
 package dev.thalweg.dds.counter;
 
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
 import dev.thalweg.dds.counter.CounterOperation.Increment;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
@@ -14,7 +14,7 @@ import java.util.List;
  * The state machine of a counter: the sequenced value and the sum of this client's pending increments. Additions
  * commute, so readers see the sum of both.
  */
-final class CounterKernel implements Kernel<CounterOperation, CounterEvent> {
+final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent> {
     private final PendingOperations<Increment> pending = new PendingOperations<>();
     private double sequenced;
     private double pendingAmount;
@@ -78,6 +78,19 @@ final class CounterKernel implements Kernel<CounterOperation, CounterEvent> {
     @Override
     public CounterOperation resubmit(CounterOperation operation) {
         return operation;
+    }
+
+    @Override
+    public boolean isIndependent(CounterOperation operation) {
+        return true;
+    }
+
+    @Override
+    public List<CounterEvent> dropOldest(CounterOperation operation) {
+        Increment increment = increment(operation);
+        pending.acknowledge(increment);
+        removePending(increment);
+        return incremented(-increment.amount(), true);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
@@ -18,6 +17,7 @@ import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.Set;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -43,7 +43,11 @@ import org.jspecify.annotations.Nullable;
  * directories they only looked up. Both can make replicas diverge; docs/decisions describes the cases. Here, the
  * identity of the object only determines where an operation stops being pending.
  */
-final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent>, DeletingKernel, EarlierView.Source {
+final class DirectoryKernel
+        implements
+        IndependentKernel<DirectoryOperation, DirectoryEvent>,
+        DeletingKernel,
+        EarlierView.Source {
     /** A pending operation and the directory in which it was submitted. */
     record Pending(DirectoryOperation operation, DirectoryNode node) {}
 
@@ -219,6 +223,26 @@ final class DirectoryKernel implements Kernel<DirectoryOperation, DirectoryEvent
     @Override
     public Withdrawal<DirectoryOperation, DirectoryEvent> withdrawal() {
         return new DirectoryWithdrawal(this);
+    }
+
+    @Override
+    public boolean isIndependent(DirectoryOperation operation) {
+        return operation instanceof Set || operation instanceof Delete;
+    }
+
+    @Override
+    public List<DirectoryEvent> dropOldest(DirectoryOperation operation) {
+        DirectoryNode node = due(pending.pollFirst(), operation).node;
+        String key = key(operation);
+        JsonValue before = node.values.get(key);
+        drop(operation, node);
+        return Objects.equals(before, node.values.get(key)) || !node.reachable() ? List.of()
+                : List.of(node.changed(key, before, true));
+    }
+
+    /** Returns the key that an operation sets or deletes. */
+    static String key(DirectoryOperation write) {
+        return write instanceof Set set ? set.key() : ((Delete) write).key();
     }
 
     @Override

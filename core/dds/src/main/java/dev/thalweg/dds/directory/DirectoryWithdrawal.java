@@ -55,8 +55,7 @@ final class DirectoryWithdrawal extends Withdrawal<DirectoryOperation, Directory
 
     @Override
     protected DirectoryOperation writing(DirectoryOperation operation, @Nullable JsonValue value) {
-        String key = operation instanceof DirectoryOperation.Set set ? set.key()
-                : ((DirectoryOperation.Delete) operation).key();
+        String key = DirectoryKernel.key(operation);
         DirectoryOperation other = value == null ? new DirectoryOperation.Delete(operation.path(), key)
                 : new DirectoryOperation.Set(operation.path(), key, value);
         int index = indexOf(operation);

@@ -16,6 +16,9 @@ public interface WithdrawalObserver {
     @Nullable
     Correction correction(Object operation);
 
+    /** Returns whether an undo or redo may be pending. */
+    boolean isReverting();
+
     /** Called when a pending operation has been replaced by one with the same meaning. */
     void replaced(Object operation, Object replacement);
 }

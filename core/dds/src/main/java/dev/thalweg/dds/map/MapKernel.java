@@ -1,11 +1,11 @@
 package dev.thalweg.dds.map;
 
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
@@ -14,13 +14,14 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
-final class MapKernel implements Kernel<MapOperation, MapEvent>, EarlierView.Source {
+final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, EarlierView.Source {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {
         @Override
         public MapEvent changed(String key, @Nullable JsonValue previous, boolean local) {
@@ -98,12 +99,24 @@ final class MapKernel implements Kernel<MapOperation, MapEvent>, EarlierView.Sou
     }
 
     @Override
+    public boolean isIndependent(MapOperation operation) {
+        return !(operation instanceof MapOperation.Clear);
+    }
+
+    @Override
+    public List<MapEvent> dropOldest(MapOperation operation) {
+        String key = key(operation);
+        JsonValue before = values.get(key);
+        values.drop(keyed(operation));
+        return Objects.equals(before, values.get(key)) ? List.of() : List.of(EVENTS.changed(key, before, true));
+    }
+
+    @Override
     public Withdrawal<MapOperation, MapEvent> withdrawal() {
         return new Withdrawal<>(this) {
             @Override
             protected MapOperation writing(MapOperation operation, @Nullable JsonValue value) {
-                String key = operation instanceof MapOperation.Set set ? set.key()
-                        : ((MapOperation.Delete) operation).key();
+                String key = key(operation);
                 return value == null ? new MapOperation.Delete(key) : new MapOperation.Set(key, value);
             }
         };
@@ -127,6 +140,10 @@ final class MapKernel implements Kernel<MapOperation, MapEvent>, EarlierView.Sou
     @Override
     public void check() {
         values.check();
+    }
+
+    private static String key(MapOperation write) {
+        return write instanceof MapOperation.Set set ? set.key() : ((MapOperation.Delete) write).key();
     }
 
     private static KeyedOperation keyed(MapOperation operation) {

@@ -2,13 +2,13 @@ package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MatrixKernel
         implements
-        Kernel<MatrixOperation, MatrixEvent>,
+        IndependentKernel<MatrixOperation, MatrixEvent>,
         PositionalKernel,
         DeletingKernel,
         EarlierView.Source,
@@ -317,6 +317,21 @@ final class MatrixKernel
     @Override
     public Withdrawal<MatrixOperation, MatrixEvent> withdrawal() {
         return new MatrixWithdrawal(this);
+    }
+
+    @Override
+    public boolean isIndependent(MatrixOperation operation) {
+        return operation.write != null;
+    }
+
+    @Override
+    public List<MatrixEvent> dropOldest(MatrixOperation operation) {
+        Write write = operation.write;
+        if (write != null && !write.row.forgotten() && !write.column.forgotten()
+                && Cells.get(write.row, write.column) instanceof Cell cell) {
+            write.withdrawnFor = ShownValue.of(cell, write.older);
+        }
+        return rollback(operation);
     }
 
     @Override

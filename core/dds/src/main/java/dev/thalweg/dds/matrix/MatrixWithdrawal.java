@@ -83,11 +83,6 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
 
     @Override
     protected void discard(MatrixOperation operation) {
-        Write write = operation.write;
-        if (write != null && !write.row.forgotten() && !write.column.forgotten()
-                && Cells.get(write.row, write.column) instanceof Cell cell) {
-            write.withdrawnFor = ShownValue.of(cell, write.older);
-        }
         Axis axis = operation.axis;
         if (axis != null) {
             operation.stamps.forEach(stamp -> before.put(stamp, axis.sequence.pendingBefore(stamp)));
@@ -99,7 +94,8 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
                 returning.add(axis);
             }
         }
-        super.discard(operation);
+        // This works for any pending operation. The events stay in the queue.
+        kernel.dropOldest(operation);
     }
 
     /* Writes that were not sent because their line was removed are needed after all. */
