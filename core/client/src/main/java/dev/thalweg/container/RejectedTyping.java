@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.internal.FieldWrite;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -9,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that the service rejects one key after the other in a text. From then on, the keys that were typed at one place
- * are sent as one batch, which is accepted or rejected as a whole. Otherwise each key would cost a round trip, a reload of
- * the service's replica, and a rebase of all later edits.
+ * Notices that the service rejects one key after the other in a text, or in fields of a tree. From then on, the keys that
+ * were typed at one place are sent as one batch, which is accepted or rejected as a whole. Otherwise each key would cost a
+ * round trip, a reload of the service's replica, and a rebase of all later edits.
  */
 final class RejectedTyping {
     /** The number of keys in a row that are decided separately. */
@@ -30,6 +31,8 @@ final class RejectedTyping {
     /* The range that the keys so far have typed. The start is -1 before the first key. */
     private int start;
     private int end;
+    /* In a tree, the field that they have written, or null before the first key. */
+    private @Nullable Object field;
 
     /** Called when an edit was accepted, or none is pending. */
     void reset() {
@@ -38,8 +41,13 @@ final class RejectedTyping {
 
     /** Counts a rejection. Returns whether it has the same reason as those before. */
     boolean rejected(PendingBatch batch, String why) {
-        Channel edited = !batch.operations.isEmpty() && batch.operations.get(0) instanceof PendingOp.Edit edit
-                && edit.owner().attributes().type().endsWith(TEXT) ? edit.owner() : null;
+        int first = 0;
+        while (first < batch.operations.size() && batch.operations.get(first) instanceof PendingOp.Allocate) {
+            first++;
+        }
+        Channel edited = first < batch.operations.size() && batch.operations.get(first) instanceof PendingOp.Edit edit
+                && (edit.owner().attributes().type().endsWith(TEXT)
+                        || edit.operation() instanceof FieldWrite write && write.field() != null) ? edit.owner() : null;
         boolean same = edited != null && edited == text && why.equals(reason);
         rejections = same ? rejections + 1 : 1;
         text = edited;
@@ -50,6 +58,7 @@ final class RejectedTyping {
     /** Returns how many of the oldest batches are to be decided together, which is 0 until enough were rejected. */
     int together(List<PendingBatch> batches) {
         start = -1;
+        field = null;
         int count = 0;
         while (rejections >= SEPARATE_KEYS && count < batches.size() && continues(batches.get(count))) {
             count++;
@@ -59,12 +68,20 @@ final class RejectedTyping {
 
     private boolean continues(PendingBatch batch) {
         for (PendingOp operation : batch.operations) {
-            if (!(operation instanceof PendingOp.Edit edit) || edit.owner() != text
-                    || !continues(edit.operation().toJson())) {
+            if (!(operation instanceof PendingOp.Allocate
+                    || operation instanceof PendingOp.Edit edit && edit.owner() == text && continues(edit))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean continues(PendingOp.Edit edit) {
+        if (!(edit.operation() instanceof FieldWrite write)) {
+            return continues(edit.operation().toJson());
+        }
+        field = field == null ? write.field() : field;
+        return field != null && field.equals(write.field());
     }
 
     private boolean continues(JsonValue value) {

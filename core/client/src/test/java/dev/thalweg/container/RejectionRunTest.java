@@ -10,6 +10,11 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -20,6 +25,7 @@ import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
@@ -77,6 +83,31 @@ class RejectionRunTest {
         assertThat(front.rejections).isEqualTo(RejectedTyping.SEPARATE_KEYS + 1);
         assertThat(get(other.container, SharedString.TYPE).getText()).isEqualTo("[] elsewhere")
                 .isEqualTo(text.getText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theKeysInOneFieldOfATreeAreDecidedTogether(boolean stored) {
+        Container container = stored ? program.container() : author.container;
+        SharedTree tree = get(container, SharedTree.TYPE);
+        offline(container, 1, i -> tree.initialize(
+                new TreeSchema(FieldSchema.required("form"),
+                        Map.of("form", new NodeSchema.MapNode(List.of(TreeSchema.STRING)))),
+                new TreeContent.Fields("form", Map.of())));
+        rig.service.rule(EditRule.of(DocumentType.of(MarkedEdit.SCHEMA), id -> true, edit -> {
+            if (get(edit.after(), SharedTree.TYPE).snapshot().toJson().contains("§")) {
+                edit.reject("No section signs");
+            }
+        }));
+        int before = joins();
+        List<RejectedEdit> rejected = stored ? program.rejected : author.rejected;
+        offline(container, 160,
+                i -> tree.root().set("field" + i / 40, TreeContent.of((i / 40 == 2 ? "k" : "§").repeat(1 + i % 40))));
+        // The accepted field ends the first series.
+        assertThat(rejected).hasSize(2 * RejectedTyping.SEPARATE_KEYS + 3);
+        assertThat(get(other.container, SharedTree.TYPE).snapshot()).isEqualTo(tree.snapshot()).asString()
+                .contains("k".repeat(40)).doesNotContain("§");
+        assertThat(joins() - before).isEqualTo(1);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.internal.FieldWrite;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param json   the operation
  * @param commit the commit if it is this client's, otherwise null
  */
-record TreeOperation(JsonObject json, @Nullable Commit commit) implements ChannelOperation {
+record TreeOperation(JsonObject json, @Nullable Commit commit) implements ChannelOperation, FieldWrite {
     /* The limit of every channel for the operations that it sends. */
     private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() - 4;
     /* The deepest node whose edits fit: the path to the root takes 10 levels, each further node 5, and a mark up to 8. */
@@ -34,6 +35,15 @@ record TreeOperation(JsonObject json, @Nullable Commit commit) implements Channe
     @Override
     public boolean repeatable(boolean sent) {
         return false;
+    }
+
+    @Override
+    public @Nullable Object field() {
+        if (commit == null || commit.changes.size() != 1 || commit.changes.get(0).steps.size() != 1) {
+            return null;
+        }
+        Step step = commit.changes.get(0).steps.get(0);
+        return step.kind == Step.SET && (step.node == null || step.node.value() != null) ? step.target : null;
     }
 
     /** Returns an exception that names the depth if that is why the channel has refused this operation. */
