@@ -91,6 +91,7 @@ class BoardSampleIT {
             comment();
             useTheBackend();
             restoreAVersion();
+            addCard(owner, "Later", "Team lunch");
             enter(owner.getByLabel("New column"), "Someday");
             assertThat(column(editor, "Someday")).isVisible();
             // The service worker must have the page before the network goes away.
@@ -403,6 +404,12 @@ class BoardSampleIT {
 
     private void editOffline() {
         assertThat(editor.getByLabel("Status")).hasText("Offline");
+        // One user deletes the card whose description another one writes.
+        card(editor, "Team lunch").click();
+        button(editor, "Delete card").click();
+        card(owner, "Team lunch").click();
+        owner.getByLabel("Description").pressSequentially("At noon");
+        button(owner, "Close").click();
         addCard(editor, "Later", "Plan the next one");
         card(editor, "Plan the next one").click();
         editor.getByLabel("Description").pressSequentially("Written offline");
@@ -439,7 +446,7 @@ class BoardSampleIT {
     }
 
     private void receiveOfflineEdits() {
-        // The deletion of the column arrives before the owner's card.
+        // The deletions arrive before the owner's edits.
         editor.locator("output.connected").waitFor();
         assertThat(editor.getByLabel("Status")).hasText("Saved");
         submitLogin(owner, "owner", "Log in");
@@ -466,7 +473,8 @@ class BoardSampleIT {
         check(owner, "returned");
         assertThat(owner.getByLabel("Status")).hasText("Saved");
         owner.reload();
-        assertThat(returned.getByRole(AriaRole.LISTITEM)).hasText(new String[] {"Order <b>cake</b>With lemon"});
+        assertThat(returned.getByRole(AriaRole.LISTITEM))
+                .hasText(new String[] {"Team lunchAt noon", "Order <b>cake</b>With lemon"});
         button(owner, "Dismiss").click();
         assertThat(returned).hasCount(0);
         assertThat(editor.getByLabel("Work that was not saved")).hasCount(0);
