@@ -84,7 +84,11 @@ final class ClusterLoad implements AutoCloseable {
             }
             operations.addAndGet(PER_TURN);
             long start = System.nanoTime();
-            var unused = document.synced().thenRun(() -> {
+            var unused = document.synced().whenComplete((done, failure) -> {
+                if (failure != null && !ended) {
+                    faults.add(document.id() + ": " + key + " was not confirmed: " + failure);
+                }
+            }).thenRun(() -> {
                 longest = Math.max(longest, System.nanoTime() - start);
                 turns++;
                 if (!ended) {
@@ -145,6 +149,14 @@ final class ClusterLoad implements AutoCloseable {
     /** Returns whether each client has sent operations since {@link #mark} that were confirmed. */
     boolean recovered() {
         return copies.stream().allMatch(copy -> copy.turns >= 2);
+    }
+
+    /** Returns what has gone wrong so far, and the copies that have not recovered. */
+    List<String> problems() {
+        List<String> problems = new ArrayList<>(faults);
+        copies.stream().filter(copy -> copy.turns < 2)
+                .forEach(copy -> problems.add(copy.document.id() + ": " + copy.key + " waits"));
+        return problems;
     }
 
     /** Returns how long an operation has waited at most since {@link #mark}, in milliseconds, of each client. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 // Only Linux has further addresses of the loopback interface.
 @EnabledOnOs(OS.LINUX)
 @Tag("processes")
+@Tag("deep")
 class ClusterPartitionTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -32,7 +33,7 @@ class ClusterPartitionTest {
             TestCluster.Node isolated = cluster.nodes.get(1);
             cluster.isolate(isolated);
             assertThat(isolated.process().awaitExit()).isEqualTo(70);
-            await().atMost(LIMIT).until(load::recovered);
+            cluster.awaitRecovery(load, LIMIT);
             System.out.println("Longest times until operations were confirmed, in ms: " + load.waits());
             // The relays now deliver what the isolated node sent last. A node that still counted it as a member would
             // believe its message that this node was removed.
@@ -57,7 +58,7 @@ class ClusterPartitionTest {
                 cluster.isolate(node);
                 Thread.sleep(2500);
                 cluster.reconnect();
-                await().atMost(LIMIT).until(load::recovered);
+                cluster.awaitRecovery(load, LIMIT);
             }
             edit(load, 1000);
             load.finish(cluster.database);

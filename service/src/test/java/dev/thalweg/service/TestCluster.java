@@ -179,8 +179,17 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until each of some nodes knows as many nodes as these are. A failure has the logs of all. */
     void awaitMembers(List<Node> running) {
+        withLogs(() -> await().untilAsserted(() -> assertThat(members(running)).containsOnly(running.size())));
+    }
+
+    /** Waits until all clients have stored edits since their mark. A failure has the logs of all nodes. */
+    void awaitRecovery(ClusterLoad load, Duration limit) {
+        withLogs(() -> await().atMost(limit).untilAsserted(() -> assertThat(load.problems()).isEmpty()));
+    }
+
+    private void withLogs(Runnable waiting) {
         try {
-            await().untilAsserted(() -> assertThat(members(running)).containsOnly(running.size()));
+            waiting.run();
         } catch (RuntimeException e) {
             throw new AssertionError(e.getMessage() + nodes.stream()
                     .map(node -> "\n" + Node.address(node) + ":\n" + node.process.log()).toList(), e);

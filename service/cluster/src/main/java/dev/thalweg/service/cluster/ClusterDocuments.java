@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Connects clients to service documents on all nodes of a cluster. */
@@ -52,6 +54,8 @@ final class ClusterDocuments implements DocumentHost {
     private final DocumentHost local;
     private final ServiceCluster cluster;
     private final ClusterLoop loop;
+    private final Consumer<Arrival> owners;
+    private final Function<String, NodeLink> links;
     private final AtomicLong numbers = new AtomicLong(System.currentTimeMillis() << 20);
     private final ConcurrentMap<Long, Pending> pending = new ConcurrentHashMap<>();
     private final ConcurrentMap<RemoteId, RemoteClient> remote = new ConcurrentHashMap<>();
@@ -63,8 +67,15 @@ final class ClusterDocuments implements DocumentHost {
     private final CompletableFuture<@Nullable Void> moved = new CompletableFuture<>();
     private volatile boolean stopping;
 
-    /** @param local the documents of this node */
-    ClusterDocuments(DocumentHost local, ServiceCluster cluster, ClusterLoop loop) {
+    /**
+     * @param local the documents of this node
+     * @param owners sends a request to the owner of its document, or loses it
+     * @param links returns the link to a node
+     */
+    ClusterDocuments(DocumentHost local, ServiceCluster cluster, ClusterLoop loop, Consumer<Arrival> owners,
+            Function<String, NodeLink> links) {
+        this.owners = owners;
+        this.links = links;
         this.local = local;
         this.cluster = cluster;
         this.loop = loop;
@@ -88,7 +99,7 @@ final class ClusterDocuments implements DocumentHost {
             return;
         }
         if (request.attempts++ < MAX_ATTEMPTS) {
-            cluster.send(request.arrival);
+            owners.accept(request.arrival);
             loop.after(request.attempts <= QUICK_ATTEMPTS ? QUICK_REPEAT_MILLIS : REPEAT_MILLIS, () -> ask(request));
         } else if (pending.remove(request.arrival.connection()) != null) {
             RelayedConnection.refuse(request.newcomer, new ConnectError(503,
@@ -112,10 +123,10 @@ final class ClusterDocuments implements DocumentHost {
             return;
         }
         if (refusal != null) {
-            cluster.link(arrival.node()).send(new RelayMessage.Refused(arrival.connection(), refusal));
+            links.apply(arrival.node()).send(new RelayMessage.Refused(arrival.connection(), refusal));
             return;
         }
-        RemoteClient client = new RemoteClient(arrival, loop, cluster.link(arrival.node()));
+        RemoteClient client = new RemoteClient(arrival, loop, links.apply(arrival.node()));
         if (remote.putIfAbsent(new RemoteId(arrival.node(), arrival.connection()), client) == null) {
             local.connect(arrival.document(), client);
         }
@@ -139,7 +150,11 @@ final class ClusterDocuments implements DocumentHost {
                 if (request != null) {
                     RelayedConnection.refuse(request.newcomer, refused.error());
                 }
-                cluster.link(node).send(new RelayMessage.Left(refused.connection()));
+                // The owner may have accepted the request, and then refused a repetition of it.
+                RelayedConnection accepted = relayed.get(refused.connection());
+                if (accepted == null || !accepted.owner.equals(node)) {
+                    links.apply(node).send(new RelayMessage.Left(refused.connection()));
+                }
             }
             case RelayMessage.Sent sent -> toClient(sent.connection(), message);
             case RelayMessage.Reading reading -> toClient(reading.connection(), message);
@@ -168,6 +183,10 @@ final class ClusterDocuments implements DocumentHost {
         RemoteClient client = remote.get(new RemoteId(node, connection));
         if (client != null) {
             client.received(message);
+        } else {
+            // A node of an earlier release leaves when a repetition is refused, but keeps its client.
+            links.apply(node)
+                    .send(new RelayMessage.Closed(connection, "The server of the document has ended the connection"));
         }
     }
 
@@ -179,7 +198,7 @@ final class ClusterDocuments implements DocumentHost {
     }
 
     private void accepted(String node, RelayMessage.Accepted accepted) {
-        NodeLink link = cluster.link(node);
+        NodeLink link = links.apply(node);
         Pending request = pending.remove(accepted.connection());
         if (request == null) {
             link.send(new RelayMessage.Left(accepted.connection()));

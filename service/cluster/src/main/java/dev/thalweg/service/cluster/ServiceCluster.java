@@ -232,7 +232,7 @@ public final class ServiceCluster implements AutoCloseable {
      * @param local those of this node
      */
     public DocumentHost host(DocumentHost local) {
-        ClusterDocuments all = new ClusterDocuments(local, this, loop);
+        ClusterDocuments all = new ClusterDocuments(local, this, loop, this::send, this::link);
         documents = all;
         whenStarted(system -> sharding = new Sharding(system, "documents", new Owned(all), counts));
         return all;
