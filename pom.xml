@@ -122,9 +122,10 @@
     <thalweg.test.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</thalweg.test.jvm>
     <!-- How many test JVMs a module has at a time: two where tests only compute, more where they wait. -->
     <thalweg.test.forks>1</thalweg.test.forks>
-    <!-- JUnit tags. Only the profile interop runs the tests that take long. -->
+    <!-- JUnit tags. The profile interop runs the tests that take long, and "./dev interop" with its option for deep tests
+         the longest. -->
     <thalweg.test.groups/>
-    <thalweg.test.excluded>interop | processes | slow</thalweg.test.excluded>
+    <thalweg.test.excluded>interop | processes | slow | deep</thalweg.test.excluded>
 
     <!-- Which rows of the tables programs.txt are compiled for the browser, and when. Scripts select others with -D. -->
     <thalweg.web.skip>false</thalweg.web.skip>
@@ -922,7 +923,7 @@
         <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
         <thalweg.phase.docs>prepare-package</thalweg.phase.docs>
         <thalweg.test.groups>interop | processes | slow</thalweg.test.groups>
-        <thalweg.test.excluded/>
+        <thalweg.test.excluded>deep</thalweg.test.excluded>
         <!-- A class can have tests in both commands, and keeps the reports of both. -->
         <surefire.reportNameSuffix>interop</surefire.reportNameSuffix>
       </properties>

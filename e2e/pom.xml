@@ -19,7 +19,7 @@
     <thalweg.module>dev.thalweg.e2e</thalweg.module>
     <!-- Tests that use packages from npm, compare the compilation targets or take long: see the profile interop. -->
     <thalweg.it.groups/>
-    <thalweg.it.excluded>interop | conformance | processes | slow</thalweg.it.excluded>
+    <thalweg.it.excluded>interop | conformance | processes | slow | deep</thalweg.it.excluded>
   </properties>
 
   <dependencies>
@@ -188,7 +188,7 @@
       <id>interop</id>
       <properties>
         <thalweg.it.groups>interop | conformance | processes | slow</thalweg.it.groups>
-        <thalweg.it.excluded/>
+        <thalweg.it.excluded>deep</thalweg.it.excluded>
       </properties>
       <dependencies>
         <dependency>

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Fluid's Azure client with compressed summaries, and in its mode "local". */
 @Tag("interop")
+@Tag("deep")
 class AzureOptionsIT {
     @TempDir
     Path folder;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the programs of docs/editors/yjs.md on a database that Hocuspocus has written. */
 @Tag("interop")
 @EnabledOnOs(OS.LINUX)
+@Tag("deep")
 class ComingFromYjsIT {
     private static final List<String> NAMES = List.of("minutes", "team/notes für 2");
     private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -157,6 +157,7 @@ class DocumentationSiteIT {
     }
 
     @Test
+    @Tag("deep")
     void addressesOfMovedPagesAndSectionsLeadToTheirNewPlace() throws Exception {
         browser.expect("40[45].* at .*/api/demo/token");
         Page page = browser.blank(new Browser.NewContextOptions());

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three browsers play the game on each of its hosts, while a Java client watches the room. */
 @Tag("interop")
+@Tag("deep")
 class GameSampleIT {
     private static final String MARKUP = "<i>Cy</i> 😀";
 

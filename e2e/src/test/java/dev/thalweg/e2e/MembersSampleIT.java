@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The sample with a login: two members and a viewer in three browsers, each with Thalweg's and Fluid's client. */
 @Tag("interop")
+@Tag("deep")
 class MembersSampleIT {
     /* Connects as the user of the page, asks for write access, and sends an operation. Returns the service's answers. */
     private static final String WRITE_ANYWAY = """

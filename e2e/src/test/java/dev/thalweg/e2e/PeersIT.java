@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 /** {@code thalweg/peers} in browsers on two hosts, which are network namespaces of this test. */
 @Tag("interop")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "network namespaces need Linux")
+@Tag("deep")
 class PeersIT {
     private static final String PROJECT = "tools/bench/peers/webrtc";
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** An unmodified Fluid client with a service that deletes old operations, or parts that nothing refers to. */
 @Tag("interop")
+@Tag("deep")
 class RetentionIT {
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the reader of rich text in Java with that of the ProseMirror binding. */
 @Tag("interop")
+@Tag("deep")
 class RichTextReadersIT {
     /* The first has random contents, valid or not. The second is the random test of three editors. */
     @ParameterizedTest

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** The service is killed or stopped while both clients write continuously, and restarts with the stored data. */
 @Tag("processes")
+@Tag("deep")
 class ServiceCrashIT {
     /** A way to end the service. */
     private interface End {

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
  * clients wait after each failure. The logs are in {@code target/instances}.
  */
 @Tag("processes")
+@Tag("deep")
 class SpringInstancesIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -382,6 +382,7 @@ abstract class SyncApiContract {
     }
 
     @Test
+    @Tag("deep")
     void storesADocumentOfTenMegabytes() throws Exception {
         String large = letters(10_000_000, 1);
         SharedDocument<RichText> writer = open("large", "Ada");

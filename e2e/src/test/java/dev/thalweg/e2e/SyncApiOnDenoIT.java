@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sync API of {@code thalweg/deno}. */
+@Tag("deep")
 class SyncApiOnDenoIT extends EdgeSyncApiContract {
     private static final int TEXTS = 4;
 

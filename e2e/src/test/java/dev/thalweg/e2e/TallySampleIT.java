@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The sample of event sourcing: a counter on three nodes, one of which is killed and restarted. */
 @Tag("interop")
+@Tag("deep")
 class TallySampleIT {
     private final List<ChildProcess> nodes = new ArrayList<>();
 

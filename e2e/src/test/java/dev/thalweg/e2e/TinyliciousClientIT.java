@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Clients on the JVM with Fluid's development service. */
 @Tag("interop")
+@Tag("deep")
 class TinyliciousClientIT extends ClientContract {
     private static Tinylicious service;
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Java and Fluid's client in one document of Fluid's development service. */
 @Tag("interop")
+@Tag("deep")
 class TinyliciousMixedIT extends MixedPartsContract {
     private static Tinylicious service;
     private static StockClient stock;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** The demo panel of network topologies, whose numbers must equal those of the simulations on the JVM. */
 @Tag("slow")
+@Tag("deep")
 class TopologyPanelIT {
     private static final Path SITE = Path.of(System.getProperty("thalweg.root"), "web", "target", "site");
 

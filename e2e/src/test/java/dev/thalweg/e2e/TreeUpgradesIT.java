@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Edits and upgrades that Thalweg makes again, after Fluid's rule has dropped them, reach Fluid's client once. */
 @Tag("interop")
+@Tag("deep")
 class TreeUpgradesIT {
     private static final ContainerSchema OBJECTS = ContainerSchema.builder().object("tree", SharedTree.TYPE).build();
 

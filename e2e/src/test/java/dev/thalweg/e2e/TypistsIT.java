@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 /** A short run of {@code ./dev bench typists}, which fails unless all editors end with the text that was typed. */
 @Tag("interop")
 @EnabledOnOs(OS.LINUX)
+@Tag("deep")
 class TypistsIT {
     private static String run(String... options) throws Exception {
         Path place = Samples.install("tools/bench/peers/typists");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * path.
  */
 @Tag("interop")
+@Tag("deep")
 class VitePressIT {
     private static final Path BUILT = TestBrowser.output().resolve("handbook");
     /* VitePress has margins of 24 px on a narrow screen. */

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stores of tabs that lack what browsers offer only in secure contexts. */
 @Tag("interop")
+@Tag("deep")
 class WithoutWebLocksIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     /* The documents are disconnected before they can send anything. */

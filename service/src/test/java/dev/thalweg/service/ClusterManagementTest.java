@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Locks, deletions, projections, named versions and erasures do not depend on the node that receives the request. */
 @Tag("processes")
 @Timeout(300)
+@Tag("deep")
 class ClusterManagementTest {
     private static final DocumentType<SharedMap> MAP = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
 

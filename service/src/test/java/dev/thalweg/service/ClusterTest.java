@@ -40,6 +40,7 @@ class ClusterTest {
     }
 
     @Test
+    @Tag("deep")
     void continuesWhileNodesFailAndAreUpgraded() throws Exception {
         try (TestCluster cluster = new TestCluster(3);
                 ClusterLoad load = new ClusterLoad(cluster.balancers(), "plan", 3)) {

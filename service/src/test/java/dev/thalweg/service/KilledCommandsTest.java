@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kills backup, restore and import at random times. {@code -Dthalweg.kills=N} sets how often. */
 @Tag("processes")
+@Tag("deep")
 class KilledCommandsTest {
     private static final int KILLS = Integer.getInteger("thalweg.kills", 1);
     private static final long SEED = Long.getLong("thalweg.fuzz.seed", 1);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The service is killed while it deletes old data. */
 @Tag("processes")
+@Tag("deep")
 class KilledRetentionTest {
     private static final DocumentType<SharedCounter> TYPE = DocumentType
             .of(parts -> parts.object("count", SharedCounter.TYPE));

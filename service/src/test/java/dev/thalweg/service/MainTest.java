@@ -34,6 +34,7 @@ class MainTest {
 
     @Tag("slow")
     @Test
+    @Tag("deep")
     void movesFromAFolderToADatabase() throws Exception {
         PostgresSettings database = TestDatabase.create();
         Map<String, String> login = Map.of("THALWEG_DATABASE_USER", "postgres", "THALWEG_DATABASE_PASSWORD", "secret");

@@ -80,6 +80,7 @@ class OperatorManualTest {
     }
 
     @Test
+    @Tag("deep")
     void connectionsAreEncryptedWithAndWithoutAProxy() throws Exception {
         operator.createCertificate();
         int encrypted = ChildProcess.freePort();
@@ -121,6 +122,7 @@ class OperatorManualTest {
     }
 
     @Test
+    @Tag("deep")
     void usersOfAClusterContinueAfterItsDatabaseWasDestroyedAndRestored() throws Exception {
         URI server = URI.create(TestDatabase.create().url().substring("jdbc:".length()));
         String postgres = "jdbc:postgresql://" + server.getAuthority();

@@ -34,6 +34,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("deep")
     void losesNothingWhenItIsStopped() throws Exception {
         restart(process -> assertThat(process.terminate()).as(process.log()).isEqualTo(143),
                 Map.of("THALWEG_DATA", folder.resolve("data").toString(), "THALWEG_DRAIN_TIME", "1"));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command {@code train}. */
 class TrainTest {
     @Test
-    @Tag("processes")
+    @Tag("deep")
     void endsByItselfAndLeavesTheOperatorsFolderAlone(@TempDir Path folder) throws Exception {
         Path data = folder.resolve("data");
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills the service between an edit and its event. The receiver is the program of the documentation. */
 @Tag("processes")
+@Tag("deep")
 class WebhookRecoveryTest {
     private static final String KEY = "0123456789abcdef0123456789abcdef";
     private static final String TENANT_KEY = "0123456789abcdef";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logs in with the npm package oidc-provider, at two services that share a database. */
 @Tag("processes")
+@Tag("deep")
 class OidcProviderTest {
     /* The address of a load balancer. It receives no requests: the test chooses a node for each. */
     private static final String SITE = "http://127.0.0.1:9/";

@@ -67,6 +67,7 @@ class RandomHistoryTest {
 
     @Test
     @Tag("slow")
+    @Tag("deep")
     void everyNodeOfAClusterFindsThem() throws Exception {
         Supplier<EmbeddedService.Builder> builders = Setting.POSTGRESQL_EMBEDDED.builders(folder);
         try (EmbeddedService first = summarizing(builders.get()).cluster("127.0.0.1", ChildProcess.freePort()).start();

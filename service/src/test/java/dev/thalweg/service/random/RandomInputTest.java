@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * seed; there are ten inputs for each of {@code -Dthalweg.cases}.
  */
 @Tag("slow")
+@Tag("deep")
 class RandomInputTest {
     private static final int SEED = Integer.getInteger("thalweg.fuzz.seed", 1);
     private static final int INPUTS = 10 * Integer.getInteger("thalweg.cases", 100);

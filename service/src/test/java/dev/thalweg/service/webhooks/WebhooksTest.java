@@ -201,6 +201,7 @@ class WebhooksTest {
 
     @Tag("slow")
     @Test
+    @Tag("deep")
     void switchesOffAWebhookThatFailsForDays() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
             service.stopClock();
