@@ -61,8 +61,12 @@ final class HtmlReader {
         document.outputSettings().prettyPrint(false);
         document.traverse((node, depth) -> InputLimits.checkElementDepth(node instanceof Element ? depth - 2 : 0));
         Styles styles = new Styles(document);
-        OfficeHtml.convert(document, input);
-        WordLists.convert(document, styles);
+        // These searches take longer than reading a chunk of Markdown, and find nothing without attributes or prefixes.
+        if (document.stream().anyMatch(element -> element.attributesSize() > 0 || element.normalName().contains(":"))) {
+            OfficeHtml.convert(document, input);
+            WordLists.convert(document, styles);
+            ExportedLists.convert(document, styles, input);
+        }
         HtmlReader reader = new HtmlReader(input, styles, new HtmlOmissions(html, document, input));
         Context context = new Context(Block.PARAGRAPH, JsonObject.EMPTY, JsonObject.EMPTY, false);
         reader.children(document.body(), context);

@@ -70,6 +70,58 @@ class ImportTest {
     }
 
     @Test
+    void listsOfNotion() {
+        assertThat(kept(HTML, """
+                <ul id="a" class="to-do-list"><li><div class="checkbox checkbox-on"></div> \
+                <span class="to-do-children-checked">oars</span><div class="indented"><ul class="to-do-list"><li>\
+                <div class="checkbox checkbox-off"></div> <span>locks</span><div class="indented"></div></li></ul></div></li></ul>\
+                <ul id="b" class="to-do-list"><li><div class="checkbox checkbox-off"></div> <span>sail</span></li></ul>\
+                <ul class="bulleted-list"><li>keel</li></ul><ul class="bulleted-list"><li>mast</li></ul>""", MARKDOWN))
+                .isEqualTo("- [x] oars\n  - [ ] locks\n- [ ] sail\n\n+ keel\n+ mast\n");
+        String item = "<div style='display:contents' dir=auto><ol class=numbered-list start=%d><li>%s</li></ol></div>";
+        assertThat(kept(HTML, item.formatted(1, "rig") + item.formatted(2, "launch") + item.formatted(1, "moor"), MARKDOWN))
+                .isEqualTo("1. rig\n2. launch\n\n1) moor\n");
+    }
+
+    @Test
+    void tasksOfConfluence() {
+        String tasks = "- [x] oars\n  - [ ] locks\n- [ ] sail\n";
+        assertThat(kept(HTML, """
+                <ul class="inline-task-list"><li class="checked" data-inline-task-id="4"><span>oars</span>
+                <ul class="inline-task-list"><li data-inline-task-id="5">locks</li></ul></li><li>sail</li></ul>""",
+                MARKDOWN)).isEqualTo(tasks);
+        assertThat(kept(HTML, """
+                <div data-node-type="actionList"><div data-task-state="DONE">oars</div>
+                <div data-node-type="actionList"><div data-task-state="TODO">locks</div></div>
+                <div data-task-state="TODO">sail</div></div>""", MARKDOWN)).isEqualTo(tasks);
+        String task = "<ac:task><ac:task-id>7</ac:task-id><ac:task-status>%s</ac:task-status>"
+                + "<ac:task-body>%s</ac:task-body></ac:task>";
+        String list = "<ac:task-list>%s</ac:task-list>";
+        assertThat(kept(HTML, list.formatted(task.formatted("complete", "oars"
+                + list.formatted(task.formatted("incomplete", "locks"))) + task.formatted("incomplete", "sail")), MARKDOWN))
+                .isEqualTo(tasks);
+    }
+
+    @Test
+    void listsOfGoogleDocs() {
+        String lists = "1. rig\n   - mast\n     - stay\n   - boom\n2. launch\n";
+        assertThat(kept(HTML, """
+                <ol class="c1 lst-kix_k7-0 start" start="1"><li>rig</li></ol><ul class="lst-kix_k7-1 start"><li>mast</li></ul>
+                <ul class="lst-kix_k7-2 start"><li>stay</li></ul><ul class="lst-kix_k7-1"><li>boom</li></ul>
+                <ol class="c1 lst-kix_k7-0" start="2"><li>launch</li></ol>""", MARKDOWN)).isEqualTo(lists);
+        assertThat(kept(HTML, """
+                <ol><li aria-level="1">rig</li><ul><li aria-level="2">mast</li><ul><li aria-level="3">stay</li></ul>
+                <li aria-level="2">boom</li></ul><li aria-level="1">launch</li></ol>""", MARKDOWN)).isEqualTo(lists);
+        assertThat(kept(HTML, "<ol><li aria-level=1>rig</ol><ul><li aria-level=2>mast</ul>", MARKDOWN))
+                .isEqualTo("1. rig\n   - mast\n");
+        assertThat(set(HTML, """
+                <style>.c2{text-decoration:line-through}</style><ul class="lst-kix_m3-0"><li class="c2">oars</li>
+                <li>sail</li></ul><p>and</p><ul class="lst-kix_m3-1"><li>locks</li></ul>""")).containsExactly(
+                "attribute: the tick or strikethrough of an item: oars",
+                "attribute: the level of a list without items above it: locks");
+    }
+
+    @Test
     void formatsOfQuill() {
         assertThat(kept(HTML, """
                 <p class="ql-align-right ql-direction-rtl ql-indent-2"><strong class="ql-font-serif ql-size-huge" \
