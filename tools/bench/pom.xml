@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-richtext</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-server</artifactId>
     </dependency>
     <dependency>
@@ -119,19 +123,6 @@
     <dependency>
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-jackson</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.thalweg</groupId>
-      <artifactId>thalweg-richtext</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -73,6 +73,11 @@ final class MarkdownReader implements NodeRenderer {
         }
     }
 
+    /** Returns the syntax tree, whose blocks know their lines. */
+    static Node parse(String markdown) {
+        return PARSER.parse(markdown);
+    }
+
     /**
      * Returns the HTML.
      *

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  * Reads and writes the rich text that the bindings for Tiptap, ProseMirror and Quill store.
  *
  * <p>Call these methods on the thread of the document: with a JVM client, inside {@code read} or {@code edit}. Their
- * results are immutable and can be used anywhere. Their time grows with the length of the whole text.
+ * results are immutable and can be used anywhere, and their time grows with the length of the whole text. Only
+ * {@link #append}, for Markdown that arrives in chunks, differs in both.
  *
  * <p>The methods that set a text write only differences, as one change, so that what others type meanwhile is kept.
  * They also keep what the format cannot express, unless its block is deleted. They throw an
@@ -79,6 +80,23 @@ public final class RichTexts {
      */
     public static void setMarkdown(CollaborativeText text, String original, String revised) {
         log(RichTextFormat.MARKDOWN.set(text, original, revised));
+    }
+
+    /** Begins to add Markdown in chunks at the end of the text. */
+    public static MarkdownAppender append(CollaborativeText text) {
+        return append(text, text.length());
+    }
+
+    /**
+     * Begins to add Markdown in chunks, as new blocks. If the position is inside a block, list, quote or table, they
+     * follow that. To find this place, the first chunk reads the whole text, unless the position is its end.
+     *
+     * @param position in UTF-16 code units, as in {@link CollaborativeText}
+     * @throws IllegalArgumentException if the position is outside the text
+     * @throws IllegalStateException    if the text is read-only
+     */
+    public static MarkdownAppender append(CollaborativeText text, int position) {
+        return new MarkdownAppender(text, position);
     }
 
     /* The content may be private, so the log has only numbers. */

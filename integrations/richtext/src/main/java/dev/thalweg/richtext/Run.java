@@ -18,6 +18,10 @@ record Run(String text, JsonObject attributes, int at) {
         return text.equals(Schema.MARKER);
     }
 
+    boolean startsBlock() {
+        return isMarker() && Attributes.string(attributes, Schema.BLOCK) != null;
+    }
+
     boolean isLineBreak() {
         return text.equals(Schema.LINE_BREAK);
     }

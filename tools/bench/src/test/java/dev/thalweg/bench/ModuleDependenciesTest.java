@@ -59,7 +59,7 @@ class ModuleDependenciesTest {
             Map.entry("tools/shrink", Set.of()),
             Map.entry("tools/bench",
                     and("tools/fakes", "tools/testkit", "jvm", "jvm/journals", "server", "server-stub",
-                            "service/embedded", "service")));
+                            "service/embedded", "service", "integrations/richtext")));
 
     static final JavaClasses CLASSES = new ClassFileImporter().importPaths(ARROWS.keySet().stream()
             .map(module -> ROOT.resolve(module).resolve("target/classes")).filter(Files::isDirectory)
