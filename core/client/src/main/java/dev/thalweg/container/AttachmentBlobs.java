@@ -90,6 +90,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
             submissions.flush();
             submissions.submit(new PendingOp.AttachBlob(AttachmentBlobs.this, localId, storageId));
             submissions.flush();
+            failIfReadOnly();
         }));
     }
 
@@ -196,6 +197,18 @@ final class AttachmentBlobs implements PendingOp.Owner {
     /** Fails all pending uploads because the container was closed. */
     void closed(Failure failure) {
         closed = failure;
+        failAll(failure);
+    }
+
+    /** Fails the pending uploads if the client has caught up and may not write. They might otherwise never end. */
+    void failIfReadOnly() {
+        Container container = submissions.container;
+        if (container.readOnly() && container.connectionState() == ConnectionState.CONNECTED) {
+            failAll(Failure.permanent(403, "the document has become read-only during the upload"));
+        }
+    }
+
+    private void failAll(Failure failure) {
         List<Outcome<Handle>> outcomes = new ArrayList<>(uploads.values());
         uploads.clear();
         outcomes.forEach(outcome -> outcome.failed(failure));

@@ -537,6 +537,7 @@ final class Connection {
                 container.events.tell(new ContainerEvent.ConnectionChanged(state, clientId, "caught up"));
             }
             container.submissions.returns.endIfDecided();
+            container.parts.blobs.failIfReadOnly();
             if (resubmits) {
                 // This client's join keeps the minimum sequence number at its own. Send a noop for the messages
                 // processed since.

@@ -37,7 +37,7 @@ final class Submissions implements BatchOrder {
     /** The maximum size of joined batches, as estimated by {@link Outbox#bytes}: about 16,000 characters. */
     private static final int MAX_JOINED_BYTES = 48_000;
 
-    private final Container container;
+    final Container container;
     private final Outbox outbox;
     final PendingState pending = new PendingState();
     final SendWindow window = new SendWindow(pending);
