@@ -46,7 +46,7 @@ public final class DocumentType<T> {
             @Override
             public <T> TypeCheck<T> check(DocumentType<T> type) {
                 return new PartTypes<>(type.declared == null ? List.of() : type.declared, type.addsMissing,
-                        container -> type.view.apply(new Parts(container, true)));
+                        container -> type.view.apply(new Parts(container, true, type.schema.release())));
             }
 
             @Override
@@ -99,7 +99,7 @@ public final class DocumentType<T> {
      * @throws IllegalArgumentException if it asks for two parts with one key
      */
     public static <T> DocumentType<T> of(Function<Parts, T> parts) {
-        Parts empty = new Parts(null, false);
+        Parts empty = new Parts(null, false, 0);
         T unused = parts.apply(empty);
         ContainerSchema.Builder schema = ContainerSchema.builder();
         empty.declared.forEach(part -> schema.object(part.key(), part.type()));
@@ -179,7 +179,7 @@ public final class DocumentType<T> {
      * @throws IllegalArgumentException if the document lacks one, or has one of another type
      */
     public T in(Container container) {
-        return view.apply(new Parts(container, false));
+        return view.apply(new Parts(container, false, schema.release()));
     }
 
     /** Finds the initial objects of a document by key. */
@@ -188,8 +188,10 @@ public final class DocumentType<T> {
         private final @Nullable Container container;
         /* Whether a part that the container lacks, or has with another type, is replaced by an empty one. */
         private final boolean lenient;
+        private final int release;
 
-        private Parts(@Nullable Container container, boolean lenient) {
+        private Parts(@Nullable Container container, boolean lenient, int release) {
+            this.release = release;
             this.lenient = lenient;
             this.container = container;
         }
@@ -230,7 +232,7 @@ public final class DocumentType<T> {
 
         /** Returns a tree whose root has a type. */
         public <V> TypedTree<V> tree(String key, TreeType<V> type) {
-            return TypedTree.over(find(key, SharedTree.TYPE, null, type), type);
+            return new TypedTree<>(find(key, SharedTree.TYPE, null, type), type, release > 0);
         }
 
         /** Returns a cell whose value has one type. */

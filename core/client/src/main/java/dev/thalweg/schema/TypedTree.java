@@ -3,6 +3,7 @@ package dev.thalweg.schema;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.tree.internal.UnnamedTypes;
 
 /**
@@ -14,15 +15,18 @@ import dev.thalweg.dds.tree.internal.UnnamedTypes;
 public final class TypedTree<T> {
     private final SharedTree tree;
     private final TreeType<T> type;
+    private final boolean numbered;
 
-    private TypedTree(SharedTree tree, TreeType<T> type) {
+    /** @param numbered whether the type belongs to a numbered release, and so expects the schemas of later ones */
+    TypedTree(SharedTree tree, TreeType<T> type, boolean numbered) {
+        this.numbered = numbered;
         this.tree = tree;
         this.type = type;
     }
 
     /** Returns a typed view of a tree. */
     public static <T> TypedTree<T> over(SharedTree tree, TreeType<T> type) {
-        return new TypedTree<>(tree, type);
+        return new TypedTree<>(tree, type, false);
     }
 
     /** Returns the tree, for transactions and events. */
@@ -41,12 +45,16 @@ public final class TypedTree<T> {
 
     /**
      * Stores the schema of the type if it allows more than the stored one, as {@link SharedTree#upgradeSchema} does.
-     * Unnamed arrays and maps keep the names that they have in the document.
+     * Unnamed arrays and maps keep the names that they have in the document. In a document whose type has a
+     * {@linkplain DocumentType#release release}, it does nothing if the stored schema allows all that the type does.
      *
      * @throws IllegalArgumentException if the stored schema allows something that the type does not
      */
     public void upgradeSchema() {
-        tree.upgradeSchema(UnnamedTypes.rename(type.schema(), tree.schema()));
+        TreeSchema own = UnnamedTypes.rename(type.schema(), tree.schema());
+        if (!numbered || tree.schema().missingFrom(own) != null) {
+            tree.upgradeSchema(own);
+        }
     }
 
     /**
