@@ -1,0 +1,7 @@
+package dev.thalweg.service.simulation;
+
+/** What a run can enable. Each has one or more {@link Action}s. */
+enum Feature {
+    CARDS, TEXTS, MATRIX, MAPS, COMMENTS, ATTACHMENTS, TRANSACTIONS, UNDO, OFFLINE, TABS, CRASHES, ROLES, RULES, LOCKS,
+    RELEASES, MIGRATIONS, RESTORES, VERSIONS, ERASURE, RETENTION, REPLICAS, RESTARTS, FAILED_WRITES, PROJECTIONS
+}

@@ -1,0 +1,116 @@
+package dev.thalweg.service.simulation;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import dev.thalweg.testkit.Shrinker;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/** Plays scripts and seeds, and shrinks those that fail. {@code tools/testkit/README.md} describes the simulation. */
+final class Simulation {
+    /**
+     * The result of a script.
+     *
+     * @param violation null if all invariants have held
+     * @param effects   the features of the steps that have had an effect
+     */
+    record Run(List<Step> steps, Violation violation, List<String> trace, List<Feature> effects, int tasks) {
+        @Override
+        public String toString() {
+            return (violation == null ? "passes" : violation.getMessage()) + "\nscript: " + Step.format(steps) + "\n"
+                    + String.join("\n", trace);
+        }
+    }
+
+    private Simulation() {}
+
+    static Run play(List<Step> steps) {
+        World world = new World();
+        List<Feature> effects = new ArrayList<>();
+        LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
+        TurboFilter quiet = quiet(Thread.currentThread());
+        logs.addTurboFilter(quiet);
+        try {
+            world.begin();
+            for (Step step : steps) {
+                world.trace.add(step.toString());
+                if (step.action().effect.apply(world, step.slot(), Step.random(step.choice()))) {
+                    effects.add(step.action().feature);
+                }
+                if (step.pause() > 0) {
+                    world.scheduler.advance(step.pause());
+                }
+                world.oracle.throwIfViolated();
+            }
+            world.finish();
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            world.oracle.report(e instanceof Violation violation ? violation : new Violation(e));
+        } finally {
+            logs.getTurboFilterList().remove(quiet);
+        }
+        return new Run(steps, world.oracle.violation(), world.trace, effects, world.scheduler.scheduled());
+    }
+
+    /* The service logs each simulated failure. */
+    private static TurboFilter quiet(Thread thread) {
+        return new TurboFilter() {
+            @Override
+            public FilterReply decide(Marker marker, Logger logger, Level level, String format, Object[] parameters,
+                    Throwable cause) {
+                return Thread.currentThread() == thread && !World.VERBOSE ? FilterReply.DENY : FilterReply.NEUTRAL;
+            }
+        };
+    }
+
+    /** Returns a run with the same kind of violation, from which no step can be removed. */
+    static Run shrink(Run failed) {
+        Predicate<List<Step>> fails = steps -> {
+            Violation found = play(steps).violation();
+            return found != null && found.kind().equals(failed.violation().kind());
+        };
+        List<Step> steps = failed.steps();
+        for (int before = Integer.MAX_VALUE; steps.size() < before;) {
+            before = steps.size();
+            steps = new ArrayList<>(Shrinker.remove(steps, fails));
+            // A failure that needs no race is easier to understand, and often needs fewer steps.
+            for (int i = 0; i < steps.size() && steps.size() < before; i++) {
+                List<Step> calmer = new ArrayList<>(steps);
+                Step step = steps.get(i);
+                calmer.set(i, new Step(step.action(), step.slot(), step.choice(), 1500));
+                steps = step.pause() != 1500 && fails.test(calmer) ? calmer : steps;
+            }
+        }
+        return play(steps);
+    }
+
+    /** Plays seeds, and returns those that fail by the kind of their violation. */
+    static Map<String, List<Long>> playSeeds(long first, int count, Pairs pairs) {
+        Map<String, List<Long>> failures = new LinkedHashMap<>();
+        for (long seed = first; seed < first + count; seed++) {
+            Run run = play(Step.generate(seed));
+            pairs.add(run.effects());
+            if (run.violation() != null) {
+                failures.computeIfAbsent(run.violation().kind(), kind -> new ArrayList<>()).add(seed);
+            }
+        }
+        return failures;
+    }
+
+    /** Describes the first failure of each kind with its shortest script. */
+    static String describe(Map<String, List<Long>> failures) {
+        StringBuilder text = new StringBuilder();
+        for (List<Long> seeds : failures.values()) {
+            text.append("\nseeds ").append(seeds).append('\n')
+                    .append(shrink(play(Step.generate(seeds.getFirst())))).append('\n');
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,168 @@
+package dev.thalweg.service.simulation;
+
+import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.StoredContainer;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.undo.UndoRedoStackManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** A page of the application that has the document open, with or without a store, until it is closed or crashes. */
+final class Tab {
+    private static final DocumentUrl URL = new DocumentUrl(ServiceEndpoint.at("http://service.invalid", "acme"),
+            Node.KEY.documentId());
+
+    final User user;
+    final int release;
+    final Scheduler.Program program;
+    final Link link;
+    final WriteFaults faults = new WriteFaults();
+    /** The items that are lost if the program ends now. */
+    final List<Oracle.Item> unsaved = new ArrayList<>();
+    /** For each transaction since the container was opened, the values that it has written. */
+    final List<Set<String>> transactions = new ArrayList<>();
+
+    /** Null until the document is open. */
+    Container container;
+    UndoRedoStackManager undo;
+
+    private final World world;
+    private final String name;
+    private StoredContainer stored;
+
+    Tab(World world, String name, User user, int release) {
+        this.world = world;
+        this.name = name;
+        this.user = user;
+        this.release = release;
+        program = world.scheduler.start();
+        link = new Link(world, program, user, null);
+    }
+
+    /** Begins to open the document. If there is no network, the page may be closed again. */
+    void open(ContainerServices services, boolean withStore) {
+        ContainerSchema schema = Board.type(release).schema();
+        Consumer<Outcome<Container>> online = loaded -> Container.load(services, URL.documentId(), schema, loaded);
+        world.note(name + " opens release " + release + (withStore ? " with a store" : ""));
+        if (!withStore) {
+            program.turn(() -> online.accept(world.call(name + " opens", program, this::opened, this::notOpened)));
+            return;
+        }
+        program.turn(() -> StoredContainer.open(user.device.store(program, world.ids, faults, this::kill), URL, services,
+                schema, online, world.call(name + " opens", program, result -> {
+                    stored = result;
+                    opened(result.container());
+                    stored.onFailure(failure -> world.note(name + " is told: " + failure.message()));
+                    stored.onUnsentWork((work, received) -> {
+                        receive(work.document(), work.edits());
+                        received.succeeded(true);
+                    });
+                }, this::notOpened)));
+    }
+
+    private void notOpened(Failure failure) {
+        world.oracle.require(failure.retryable() || failure.code() == 410, Invariant.ENDS,
+                () -> "the document does not open: " + failure);
+        kill();
+    }
+
+    private void opened(Container first) {
+        follow(first);
+        first.onReturnedWork(work -> {
+            receive(work.document(), work.edits());
+            work.dismiss();
+        });
+    }
+
+    private void follow(Container next) {
+        container = next;
+        undo = Board.type(release).recordEdits(next);
+        transactions.clear();
+        next.onRejectedEdit(edit -> {
+            world.note(name + " is rejected: " + edit.reason());
+            world.oracle.rejected(user, edit.reason(),
+                    edit.edits().stream().map(each -> each.operation().toJson()).collect(Collectors.joining()));
+        });
+        next.subscribe(event -> {
+            if (event instanceof ContainerEvent.ListenerFailed failed) {
+                world.oracle.report(new Violation(failed.failure()));
+            } else if (event instanceof ContainerEvent.ChannelQuarantined
+                    || event instanceof ContainerEvent.OperationUnreadable
+                    || event instanceof ContainerEvent.Closed && next == container && !program.ended()) {
+                world.oracle.report(new Violation(Invariant.NO_ERRORS, event.toString().replace('[', ' ')));
+            } else if (World.VERBOSE && !(event instanceof ContainerEvent.Sequenced)) {
+                world.note(name + " " + event);
+            }
+        });
+        next.replaceWhenOutdated(replacement -> {
+            world.note(name + " has loaded the document again");
+            Container previous = container;
+            follow(replacement.container());
+            if (stored == null && !replacement.unsent().isEmpty()) {
+                receive(previous, replacement.unsent());
+            }
+        });
+    }
+
+    private void receive(Container document, List<UnsentEdit> edits) {
+        View view = new View(document);
+        world.note(name + " gets back " + view.without(world.oracle.latest()) + ": " + edits.getFirst().reason());
+        user.returned.addAll(view.names());
+    }
+
+    boolean isOpen() {
+        return container != null && !program.ended();
+    }
+
+    boolean hasStore() {
+        return stored != null;
+    }
+
+    /** Returns whether it is connected and has nothing to send or to receive. */
+    boolean isIdle() {
+        return isOpen() && container.connectionState() == ConnectionState.CONNECTED && !container.dirty()
+                && container.sequenceNumber() == world.head();
+    }
+
+    /** Returns what the user sees, and checks it if nothing is pending. */
+    View look() {
+        View view = new View(container);
+        if (!container.dirty()) {
+            world.oracle.read("a page", container.sequenceNumber(), view);
+        }
+        return view;
+    }
+
+    /** Waits for the store. From then on, the edits so far must survive a crash. */
+    void save(Runnable next) {
+        List<Oracle.Item> saved = List.copyOf(unsaved);
+        stored.whenStored(world.call(name + " saves", program, done -> {
+            unsaved.removeAll(saved);
+            next.run();
+        }, failure -> {}));
+    }
+
+    /** Ends the program at once. */
+    void kill() {
+        world.note(name + " ends");
+        unsaved.forEach(item -> item.abandoned = true);
+        program.end();
+        link.cut();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

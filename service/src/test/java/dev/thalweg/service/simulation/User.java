@@ -1,0 +1,52 @@
+package dev.thalweg.service.simulation;
+
+import dev.thalweg.json.JsonObject;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
+
+/** A user, with what the oracle knows about their intentions. The sets have the names of items. */
+final class User {
+    final String name;
+    final Device device = new Device();
+    final Set<Role> rolesSoFar = EnumSet.noneOf(Role.class);
+    final Set<String> editedParts = new HashSet<>();
+    /** What the user saw and then removed or overwrote. */
+    final Set<String> removed = new HashSet<>();
+    /** The places, such as keys and cells, to which the user has written. */
+    final Set<String> written = new HashSet<>();
+    final Set<String> moved = new HashSet<>();
+    /** What the user's edits and restores have changed. */
+    final Set<String> changed = new HashSet<>();
+    /** What had been changed when the user last pressed undo or redo, and the places to which these have written. */
+    final Set<String> reverted = new HashSet<>();
+    /** What the documents showed that were returned to the user. */
+    final Set<String> returned = new HashSet<>();
+    /** The words and values in the user's rejected operations. */
+    final Set<String> rejected = new HashSet<>();
+
+    private Role role;
+
+    User(String name, Role role) {
+        this.name = name;
+        become(role);
+    }
+
+    Role role() {
+        return role;
+    }
+
+    void become(Role next) {
+        role = next;
+        rolesSoFar.add(next);
+    }
+
+    JsonObject toJson() {
+        return JsonObject.builder().put("id", name).put("name", name).build();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
