@@ -24,9 +24,10 @@ public final class Restore {
     public final Author author;
     /** The id of that client. */
     public final String clientId;
-    /** The edits after {@code from} and up to {@code to} are those that it has reverted. */
+    /** The edits after this one and up to {@link #to} are those that it has reverted. */
     final int from;
-    final int to;
+    /** The last sequence number that it has seen. */
+    public final int to;
     /** The newest edit that undoes or redoes it. */
     @Nullable
     Undoable latest;

@@ -46,6 +46,17 @@ public final class Restores {
         return latest != null && latest.clientId.equals(clientId) ? latest : null;
     }
 
+    /** Returns whether the state at a sequence number has the effect of an edit, which restores may have reverted. */
+    public boolean includes(int state, Undoable edit) {
+        int at = state;
+        for (int i = all.size() - 1; i >= 0 && !all.get(i).isConcurrentTo(edit.sequenceNumber); i--) {
+            if (all.get(i).to < at && !all.get(i).undone()) {
+                at = all.get(i).author.point();
+            }
+        }
+        return !edit.rolledBack && edit.sequenceNumber <= at;
+    }
+
     /** Passes an operation or commit to the recorder if it belongs to a restore of this client's user. */
     public void record(Object edit, String clientId) {
         Restore restore = by(clientId);

@@ -13,19 +13,31 @@ public final class Undoable {
     /** While it is pending: the undo or redo of the restore before it. */
     @Nullable
     Undoable previous;
+    int sequenceNumber = Integer.MAX_VALUE;
     private final Restores restores;
-    private int sequenceNumber = Integer.MAX_VALUE;
+    /* The number of restores that had arrived when the edit was made. */
+    private final int known;
+    /* The edit that it undoes or redoes. */
+    private @Nullable Undoable reverted;
 
     /** Creates the state of an edit that has not been sequenced. */
     public Undoable(Restores restores) {
         this.restores = restores;
+        known = restores.all.size();
     }
 
     /** Returns whether the edit must not be reverted, because a restore that is in effect has done so. */
     public boolean blocked() {
         boolean later = false;
-        for (Restore each : restores.all) {
-            if (each == restore ? each.contested : !each.undone() && (later || each.reverts(sequenceNumber))) {
+        for (int i = 0; i < restores.all.size(); i++) {
+            Restore each = restores.all.get(i);
+            // An undo and a redo that the restore has not seen cancel out.
+            Undoable edit = this;
+            while (edit.known <= i && each.isConcurrentTo(edit.sequenceNumber) && edit.reverted != null
+                    && each.isConcurrentTo(edit.reverted.sequenceNumber) && edit.reverted.reverted != null) {
+                edit = edit.reverted.reverted;
+            }
+            if (each == restore ? each.contested : !each.undone() && (later || each.reverts(edit.sequenceNumber))) {
                 return true;
             }
             later |= each == restore;
@@ -33,8 +45,35 @@ public final class Undoable {
         return false;
     }
 
+    /** Returns false if the edit undoes or redoes one that the latest restore has seen and not reverted. */
+    public boolean mayRepeatRestore() {
+        Restore latest = restores.latest();
+        Undoable edit = this;
+        while (edit != null && edit.isConcurrentToRestore()) {
+            edit = edit.reverted;
+        }
+        return edit == null || latest != null && latest.reverts(edit.sequenceNumber);
+    }
+
+    /** Returns whether the edit is in effect, and the latest restore was made without it. */
+    public boolean isConcurrentToRestore() {
+        Restore latest = restores.latest();
+        return !rolledBack && latest != null && latest.isConcurrentTo(sequenceNumber);
+    }
+
+    /** Returns whether the edit has been rolled back or withdrawn. */
+    public boolean isRolledBack() {
+        return rolledBack;
+    }
+
+    /** Returns whether the edit waits for its acknowledgement. */
+    public boolean isPending() {
+        return !rolledBack && sequenceNumber == Integer.MAX_VALUE;
+    }
+
     /** Called when the edit has been made, if it undoes or redoes another one. */
     public void reverts(Undoable reverted) {
+        this.reverted = reverted;
         restore = reverted.restore;
         if (restore != null) {
             undoes = !reverted.undoes;

@@ -16,7 +16,7 @@ final class Axis implements SequenceObserver {
     final Sequence sequence;
     /** The number of lines in the sequence, including removed ones. */
     int stored;
-    private final MatrixKernel kernel;
+    final MatrixKernel kernel;
     /* The shown range that was looked up last, because cells are mostly read and written next to each other. */
     private @Nullable Lines recent;
     private int recentStart;

@@ -10,6 +10,7 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
@@ -53,6 +54,7 @@ final class MatrixKernel
     final Cells cells = new Cells();
     final Axis rows;
     final Axis columns;
+    final DoubledLines doubled = new DoubledLines(this);
     /** The sequence number since which the first writer wins. */
     int switchedAt = NEVER;
     /** Whether this client's writes switch the policy. */
@@ -192,6 +194,7 @@ final class MatrixKernel
         Axis axis = operation.axis;
         Write write = operation.write;
         Undoable undoable = operation.revertible == null ? null : operation.revertible.undoable();
+        Restore restore = own || matrix == null ? null : ChannelDriver.restores(matrix).by(clientId);
         if (own && undoable != null) {
             undoable.sequenced(context.sequenceNumber());
         } else if (!own && matrix != null) {
@@ -215,8 +218,15 @@ final class MatrixKernel
         } else if (write != null) {
             written(write.row, write.column, operation, context);
         } else {
-            written(rows.open(operation.row, rows.sequence.view(clientId, seen)),
-                    columns.open(operation.column, columns.sequence.view(clientId, seen)), operation, context);
+            Line row = rows.open(operation.row, rows.sequence.view(clientId, seen));
+            Line column = columns.open(operation.column, columns.sequence.view(clientId, seen));
+            written(row, column, operation, context);
+            if (restore != null) {
+                doubled.restored(row, column, operation.value);
+            }
+        }
+        if (restore != null && matrix != null) {
+            doubled.received(restore, operation, context.sequenceNumber(), matrix);
         }
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());
@@ -227,6 +237,7 @@ final class MatrixKernel
         rows.sequence.advance(minimum);
         columns.sequence.advance(minimum);
         cells.advance(minimum);
+        doubled.tidy();
     }
 
     private void written(Line row, Line column, MatrixOperation operation, OperationContext context) {

@@ -73,7 +73,7 @@ public final class Revertible {
         return redo;
     }
 
-    private void write(int row, int column, ShownValue value, boolean recorded) {
+    void write(int row, int column, ShownValue value, boolean recorded) {
         if (row >= 0 && column >= 0) {
             MatrixOperation operation = matrix.writing(row, column, value.value());
             operation.restores = value;
@@ -81,7 +81,7 @@ public final class Revertible {
         }
     }
 
-    private Stamp edit(Axis axis, SequenceEdit edit) {
+    Stamp edit(Axis axis, SequenceEdit edit) {
         MatrixOperation operation = new MatrixOperation(axis, List.of(edit));
         send(operation, true);
         if (edit instanceof SequenceEdit.Insert insert && insert.content() instanceof Lines copies) {
@@ -107,6 +107,7 @@ public final class Revertible {
             }
         });
         for (Write write : writes) {
+            axis.kernel.doubled.inserted(copy, axis.rows ? write.column : write.row, Objects.requireNonNull(write.value));
             int row = write.row.position();
             int column = write.column.position();
             if (row >= 0 && column >= 0) {

@@ -4,10 +4,10 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.sequence.internal.Anchor;
 import dev.thalweg.dds.sequence.internal.Positions;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
-import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -350,15 +350,38 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         if (collaborative != null && restore.author.own() && !operation.movesAnchor()) {
             collaborative.recordRestore(restore, operation);
         }
-        Tracked doubled = kernel.sequence.reinsertions.doubledBy(restore, operation.edits);
-        if (doubled != null) {
-            restore.author.whenCaughtUp(() -> {
-                StringOperation removal = operation(new ArrayList<>(), null);
-                kernel.revert(List.of(doubled), removal);
-                doubled.release();
-                ChannelDriver.restores(this).repair(() -> send(removal));
-            });
+    }
+
+    /** Merges the text that both an undo and a concurrent restore have brought back. Intervals follow their text. */
+    void mergeDoubledText() {
+        List<Runnable> moves = new ArrayList<>();
+        for (String label : getIntervalCollectionLabels()) {
+            kernel.intervals.all(label).forEach(interval -> moves.add(follow(label, interval)));
         }
+        StringOperation operation = operation(new ArrayList<>(), null);
+        kernel.mergeDoubledText(operation);
+        ChannelDriver.restores(this).repair(() -> send(operation));
+        moves.forEach(Runnable::run);
+    }
+
+    /* Returns a task that moves an interval to the units that have replaced those of its ends. */
+    private Runnable follow(String label, SequenceInterval interval) {
+        Anchor first = positions.gapAnchor(interval.start(), null, true);
+        Anchor last = positions.gapAnchor(interval.end(), null, true);
+        return () -> {
+            int start = positions.unit(first);
+            int end = positions.unit(last);
+            SequenceInterval now = kernel.intervals.get(label, interval.id());
+            boolean moved = first.isShown() && last.isShown() && start <= end && now != null
+                    && (now.start() != start || now.end() != end);
+            first.release();
+            last.release();
+            if (moved) {
+                ChannelDriver.restores(this).repair(() -> edit(new IntervalEdit(IntervalEdit.Kind.CHANGE, label,
+                        interval.id(), new IntervalEdit.Endpoint(start, interval.startSide()),
+                        new IntervalEdit.Endpoint(end, interval.endSide()), JsonObject.EMPTY)));
+            }
+        };
     }
 
     private void edit(@Nullable SequenceEdit edit) {

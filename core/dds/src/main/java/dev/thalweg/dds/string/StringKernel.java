@@ -49,6 +49,8 @@ final class StringKernel
     /** The string that has this kernel. */
     @Nullable
     SharedString string;
+    /* Whether doubled text is merged once this client has caught up. */
+    private boolean merging;
 
     StringKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -164,13 +166,25 @@ final class StringKernel
      * because each depends on the result of the previous one. {@link #local} then only reports the changes.
      */
     void revert(List<Tracked> edits, StringOperation operation) {
-        operation.stamps = new ArrayList<>();
+        Tracked.Editor editor = editorOf(operation);
         for (int i = edits.size() - 1; i >= 0; i--) {
-            edits.get(i).revert(edit -> {
-                operation.edits.add(edit);
-                return apply(operation, edit);
-            });
+            edits.get(i).revert(editor);
         }
+    }
+
+    /** Does the same with the edits that merge the text which both an undo and a restore have brought back. */
+    void mergeDoubledText(StringOperation operation) {
+        merging = false;
+        Tracked.Editor editor = editorOf(operation);
+        sequence.reinsertions.repair(range -> range.mergeText(editor), () -> {});
+    }
+
+    private Tracked.Editor editorOf(StringOperation operation) {
+        operation.stamps = new ArrayList<>();
+        return edit -> {
+            operation.edits.add(edit);
+            return apply(operation, edit);
+        };
     }
 
     @Override
@@ -184,6 +198,7 @@ final class StringKernel
             receiving(operation, context.clientId());
             remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
+            received(context);
         }
         sequence.advance(context.minimumSequenceNumber());
         return events.end(false);
@@ -201,6 +216,16 @@ final class StringKernel
             }
         }
         operation.string = null;
+    }
+
+    private void received(OperationContext context) {
+        SharedString owner = string;
+        Restore restore = owner == null ? null : ChannelDriver.restores(owner).by(context.clientId());
+        if (owner != null && restore != null && sequence.reinsertions.received(restore, context.sequenceNumber())
+                && !merging) {
+            merging = true;
+            restore.author.whenCaughtUp(owner::mergeDoubledText);
+        }
     }
 
     private void acknowledge(StringOperation operation, String clientId, int reference, int sequenceNumber) {

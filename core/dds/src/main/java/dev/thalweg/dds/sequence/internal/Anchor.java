@@ -38,6 +38,11 @@ public final class Anchor {
         owner = pending;
     }
 
+    /** Returns whether it has a unit that this client shows. */
+    public boolean isShown() {
+        return run != null && run.shown > 0;
+    }
+
     /** Removes the anchor from the sequence. */
     public void release() {
         Run old = run;

@@ -1,101 +1,152 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies of removed text that undos of this client have inserted, for as long as a restore can be concurrent to them.
- * Such a restore inserts the same text.
+ * The copies of removed units that undos of this client have inserted, for as long as a restore can be concurrent to them.
+ * Such a restore inserts the same units.
  */
 public final class Reinsertions {
-    private static final String MARKER = "\ufffc";
+    /** The edits that have inserted and removed the original of a copy. */
+    private record Origin(Stamp insertion, Stamp removal) {}
+
+    /**
+     * What waits for a repair.
+     *
+     * @param own  the copies, tagged with the properties with which they were inserted
+     * @param seen the last sequence number that the restores have seen
+     */
+    record Doubled(Tracked own, Tracked restored, int seen) {}
 
     private final Sequence sequence;
-    /* The insertions of the copies, oldest first, with the removals of their originals. */
-    private final Map<Stamp, Stamp> removals = new LinkedHashMap<>();
+    /* By the insertions of the copies, oldest first. */
+    private final Map<Stamp, Origin> origins = new LinkedHashMap<>();
+    private @Nullable Doubled doubled;
+    private @Nullable Restore latest;
+    /* The order of the newest edit of a restore that has been noted. */
+    private int noted;
 
     Reinsertions(Sequence sequence) {
         this.sequence = sequence;
     }
 
     void add(Run tombstone, Stamp copy) {
-        while (!removals.isEmpty()) {
-            Stamp oldest = removals.keySet().iterator().next();
+        forgetExpired();
+        tombstone.copied = true;
+        Stamp removal = tombstone.firstRemoval();
+        if (removal != null && !copy.expired) {
+            origins.put(copy, new Origin(tombstone.insertion, removal));
+        }
+    }
+
+    private void forgetExpired() {
+        while (!origins.isEmpty()) {
+            Stamp oldest = origins.keySet().iterator().next();
             if (oldest.size() > 0) {
                 break;
             }
-            removals.remove(oldest);
+            origins.remove(oldest);
         }
-        // After an undo, a redo and another undo, the service may still know only the first removal.
-        Stamp removal = tombstone.pending() ? removals.get(tombstone.insertion) : tombstone.firstRemoval();
-        if (removal != null) {
-            removals.put(copy, removal);
+    }
+
+    /** Returns whether no copy needs a repair, now or after a later restore. */
+    public boolean isEmpty() {
+        forgetExpired();
+        return origins.isEmpty() && doubled == null;
+    }
+
+    /**
+     * Called after each operation of a restore has been applied.
+     *
+     * @return whether {@link #repair} must be called once this client has caught up
+     */
+    public boolean received(Restore restore, int sequenceNumber) {
+        if (restore != latest) {
+            latest = restore;
+            origins.forEach((copy, origin) -> {
+                if (restore.isConcurrentTo(copy.sequenceNumber) && restore.reverts(removalOf(origin, restore))) {
+                    tag(copy, waiting(restore).own);
+                }
+            });
+        }
+        Doubled found = doubled;
+        if (found == null) {
+            return false;
+        }
+        int before = noted;
+        for (int i = sequence.window.size() - 1; i >= 0; i--) {
+            Stamp stamp = sequence.window.get(i);
+            if (stamp.sequenceNumber != sequenceNumber || stamp.order <= before) {
+                break;
+            }
+            noted = Math.max(noted, stamp.order);
+            tag(stamp, found.restored);
+        }
+        return true;
+    }
+
+    /* After an undo, a redo and another undo, the restore may know only the first removal. */
+    private int removalOf(Origin origin, Restore restore) {
+        Origin known = origin;
+        while (restore.isConcurrentTo(known.removal.sequenceNumber) && origins.containsKey(known.insertion)) {
+            known = origins.getOrDefault(known.insertion, known);
+        }
+        return known.removal.sequenceNumber;
+    }
+
+    private Doubled waiting(Restore restore) {
+        if (doubled == null) {
+            SequenceEdit insertion = new SequenceEdit.Insert(0, "", 0, JsonObject.EMPTY);
+            doubled = new Doubled(Tracked.remote(sequence, insertion, false),
+                    Tracked.remote(sequence, insertion, false), restore.to);
+        }
+        return doubled;
+    }
+
+    private static void tag(Stamp stamp, Tracked set) {
+        if (stamp.edit instanceof SequenceEdit.Insert insert) {
+            for (Run run : stamp.inOrder()) {
+                if (set.tagOf(run) == null) {
+                    set.tag(run, insert.properties());
+                }
+            }
         }
     }
 
     /**
-     * Returns the copies that a restore has doubled, except for those in which this client has gone on writing. Reverting
-     * the result removes them.
+     * Passes on each range in which restores may have doubled copies, in order.
      *
-     * @param edits those of the restore
-     * @return null if there are none
+     * @param then runs afterwards, while the ranges are still valid
      */
-    public @Nullable Tracked doubledBy(Restore restore, List<SequenceEdit> edits) {
-        Map<Stamp, List<Run>> byRemoval = new LinkedHashMap<>();
-        removals.forEach((copy, removal) -> {
-            if (restore.isConcurrentTo(copy.sequenceNumber) && restore.reverts(removal.sequenceNumber)) {
-                byRemoval.computeIfAbsent(removal, absent -> new ArrayList<>()).addAll(copy.inOrder());
-            }
-        });
-        if (byRemoval.isEmpty()) {
-            return null;
+    public void repair(Listener<DoubledRange> visitor, Runnable then) {
+        Doubled found = doubled;
+        doubled = null;
+        latest = null;
+        if (found == null) {
+            then.run();
+            return;
         }
-        StringBuilder inserted = new StringBuilder();
-        for (SequenceEdit edit : edits) {
-            if (edit instanceof SequenceEdit.Insert insert) {
-                inserted.append(insert.content() instanceof String text ? text : MARKER);
-            }
-        }
-        String restored = inserted.toString();
-        Tracked doubled = Tracked.remote(sequence, new SequenceEdit.Insert(0, "", 0, JsonObject.EMPTY), false);
-        for (List<Run> runs : byRemoval.values()) {
-            runs.sort(RunTree::compare);
-            for (Run run : isEdited(runs) ? List.<Run>of() : runs) {
-                // Text that was written after the restored state has not returned.
-                if (restored.contains(
-                        run.content instanceof String text ? text.substring(run.start, run.start + run.length)
-                                : MARKER)) {
-                    doubled.tag(run, run.properties);
+        try {
+            List<Run> copies = found.own.inOrder();
+            copies.removeIf(run -> run.copied);
+            Set<Run> remaining = new HashSet<>(copies);
+            for (Run run : copies) {
+                if (remaining.contains(run)) {
+                    visitor.on(new DoubledRange(sequence, found, run, remaining));
                 }
             }
+            then.run();
+        } finally {
+            found.own.release();
+            found.restored.release();
         }
-        return doubled.size() == 0 ? null : doubled;
-    }
-
-    /* Text next to a copy with a marker belongs to one of its blocks. */
-    private boolean isEdited(List<Run> runs) {
-        if (runs.isEmpty()) {
-            return false;
-        }
-        Run first = runs.get(0);
-        Run last = runs.get(runs.size() - 1);
-        boolean hasMarker = false;
-        for (Run run = first; run != null; run = run == last ? null : RunTree.adjacent(run, true)) {
-            hasMarker |= !(run.content instanceof String);
-            if (isTyped(run)) {
-                return true;
-            }
-        }
-        return hasMarker && (isTyped(RunTree.nearest(first, Item.SHOWN, false))
-                || isTyped(RunTree.nearest(last, Item.SHOWN, true)));
-    }
-
-    private boolean isTyped(@Nullable Run run) {
-        return run != null && run.shown > 0 && run.pending() && !removals.containsKey(run.insertion);
     }
 }

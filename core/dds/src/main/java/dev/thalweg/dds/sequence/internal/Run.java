@@ -28,6 +28,8 @@ public final class Run extends Item {
     @Nullable
     List<Anchor> anchors;
     boolean removedByOthers;
+    /** Whether an undo has inserted a copy of this tombstone. */
+    boolean copied;
     /** Temporary state while an acknowledgement compares two sets of runs. */
     byte mark;
 
@@ -115,6 +117,7 @@ public final class Run extends Item {
         rest.sequencedProperties = sequencedProperties;
         rest.tags = tags;
         rest.removedByOthers = removedByOthers;
+        rest.copied = copied;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

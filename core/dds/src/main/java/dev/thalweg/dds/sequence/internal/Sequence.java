@@ -28,7 +28,7 @@ public final class Sequence {
     final Window window = new Window();
     final Obliterations obliterations = new Obliterations();
     final Markers markers = new Markers();
-    /** The text that recent undos have brought back. */
+    /** The units that recent undos have brought back. */
     public final Reinsertions reinsertions = new Reinsertions(this);
     final Compaction compaction;
     final ArrayDeque<Stamp> pending = new ArrayDeque<>();

@@ -79,6 +79,16 @@ public final class Tracked extends RunSet {
         add(run);
     }
 
+    /** Returns the membership of a run in this set, or null. */
+    @Nullable
+    Tag tagOf(Run run) {
+        Tag tag = run.tags;
+        while (tag != null && tag.set() != this) {
+            tag = tag.next();
+        }
+        return tag;
+    }
+
     /** Returns the tags whose sets have not been released. */
     static @Nullable Tag current(@Nullable Tag tags) {
         Tag kept = null;
@@ -150,10 +160,7 @@ public final class Tracked extends RunSet {
             edits.add(new SequenceEdit.Remove(start, end));
             return;
         }
-        Tag tag = run.tags;
-        while (tag != null && tag.set() != this) {
-            tag = tag.next();
-        }
+        Tag tag = tagOf(run);
         JsonObject values = tag == null ? JsonObject.EMPTY
                 : Properties.reverting(tag.before(), tag.after(), run.properties);
         if (values.size() > 0) {
@@ -179,23 +186,27 @@ public final class Tracked extends RunSet {
             if (run.shown > 0 || run.removedByOthers && !(run.content instanceof Units)) {
                 continue;
             }
-            Object content = run.content instanceof String text ? text.substring(run.start, run.start + run.length)
-                    : run.content instanceof Units units ? units.copy(run.start, run.start + run.length) : run.content;
             int position = restored + (places[i] == places[nearest] ? start : places[i]);
-            Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties));
-            stamp.original = stamp.pending() && (run.pending() || run.pendingAnnotations > 0) ? run : null;
-            // The editor of a matrix submits each edit at once, so that its stamp may have expired.
-            Run copy = content instanceof Units units ? units.run(0) : null;
-            inherit(run, copy == null ? stamp.get(0) : copy);
-            if (copy == null) {
-                sequence.reinsertions.add(run, stamp);
-            }
+            sequence.reinsertions.add(run, insertCopy(run, position, editor).insertion);
             restored += run.length;
         }
     }
 
-    /* The copy takes the place of the tombstone for older edits and for stable positions. */
-    private void inherit(Run tombstone, Run copy) {
+    /** Inserts a copy that takes the place of a run, and returns it. */
+    static Run insertCopy(Run run, int position, Editor editor) {
+        Object content = run.content instanceof String text ? text.substring(run.start, run.start + run.length)
+                : run.content instanceof Units units ? units.copy(run.start, run.start + run.length) : run.content;
+        Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties));
+        stamp.original = stamp.pending() && (run.pending() || run.pendingAnnotations > 0) ? run : null;
+        // The editor of a matrix submits each edit at once, so that its stamp may have expired.
+        Run lines = content instanceof Units units ? units.run(0) : null;
+        Run copy = lines == null ? stamp.get(0) : lines;
+        inherit(run, copy);
+        return copy;
+    }
+
+    /** Lets a copy take the place of a tombstone for older edits and for stable positions. */
+    static void inherit(Run tombstone, Run copy) {
         for (Tag tag = tombstone.tags; tag != null; tag = tag.next()) {
             if (tag.set().gap == null && !tag.set().expired) {
                 copy.tags = new Tag(tag.set(), tag.before(), tag.after(), copy.tags);

@@ -84,16 +84,18 @@ final class Duplicates {
      */
     @Nullable
     Listener<Editor> repair(Commit restore) {
-        Set<Node> own = new LinkedHashSet<>();
+        List<Commit> concurrent = new ArrayList<>();
         for (int i = timeline.after(restore.reference); i < timeline.end(); i++) {
             if (timeline.get(i).local) {
-                addPlaced(timeline.get(i), own);
+                concurrent.add(timeline.get(i));
             }
         }
-        timeline.pending.forEach(commit -> addPlaced(commit, own));
-        if (own.isEmpty()) {
+        concurrent.addAll(timeline.pending);
+        if (concurrent.isEmpty()) {
             return null;
         }
+        Set<Node> own = new LinkedHashSet<>();
+        concurrent.forEach(commit -> addPlaced(commit, own));
         Set<Node> placed = new LinkedHashSet<>();
         addPlaced(restore, placed);
         Set<Node> filled = new HashSet<>();
@@ -105,7 +107,11 @@ final class Duplicates {
         Map<String, Copy> copies = new HashMap<>();
         placed.forEach(top -> visit(top,
                 (id, node) -> copies.put(id, new Copy(node, Contents.toJson(node), !filled.contains(node)))));
-        return editor -> own.forEach(top -> visit(top, (id, node) -> resolve(editor, node, copies)));
+        EqualElements equal = new EqualElements(forest, concurrent, restore, filled, node -> identity(node).isEmpty());
+        return editor -> {
+            equal.resolve(editor);
+            own.forEach(top -> visit(top, (id, node) -> resolve(editor, node, copies)));
+        };
     }
 
     /* One of the two goes if that loses nothing. Otherwise this client's node gets a new identifier. */
