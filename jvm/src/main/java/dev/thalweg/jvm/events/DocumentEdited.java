@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * @param documentId the id of a service document, or the name of a local-first one
  * @param localFirst whether it is a local-first text, list or set of tables. Both kinds can have the same id
  * @param users      the ids of the users who have sent the edits to the service, from their tokens, in alphabetical
- *                   order
+ *                   order. Moving the anchors of comments, which open pages do by themselves, does not count, so
+ *                   there can be none
  * @param version    the sequence number of the last edit, or the number of events of a local-first document
  * @param time       when the last edit was stored
  */

@@ -1,5 +1,6 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.history.internal.AnchorMoves;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.protocol.MessageType;
@@ -46,12 +47,14 @@ final class OpBatch {
     }
 
     /** Notes who has made an operation of this batch, and the {@link System#nanoTime} of its arrival. */
-    void editedBy(String user, int sequenceNumber, long received) {
+    void editedBy(String user, SequencedMessage operation, long received) {
         if (operations++ == 0) {
             started = received;
         }
-        editors.add(user);
-        lastEdit = sequenceNumber;
+        if (!AnchorMoves.only(operation)) {
+            editors.add(user);
+        }
+        lastEdit = operation.sequenceNumber();
     }
 
     /** Describes the operations of clients. */

@@ -479,8 +479,7 @@ final class Ordering {
         for (SequencedMessage message : messages) {
             if (message.type() == MessageType.OP) {
                 lock.edited(clientId, message.sequenceNumber());
-                round.batch.editedBy(Credential.user(sender.member.client().user()), message.sequenceNumber(),
-                        received);
+                round.batch.editedBy(Credential.user(sender.member.client().user()), message, received);
             }
             round.append(message);
         }

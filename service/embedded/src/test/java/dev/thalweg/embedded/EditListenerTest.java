@@ -15,14 +15,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.sync.SyncJson;
 import java.net.URI;
@@ -45,6 +48,24 @@ class EditListenerTest {
 
     private static String describe(DocumentEdited edits) {
         return (edits.localFirst() ? "text " : "map ") + edits.documentId() + " " + edits.users();
+    }
+
+    @Test
+    void doesNotNameAUserWhoOnlyMovesTheAnchorsOfComments() throws Exception {
+        DocumentType<SharedString> type = DocumentType.of(parts -> parts.object("text", SharedString.TYPE));
+        try (EmbeddedService service = builder().inMemory().onEdit(events::add).start()) {
+            SharedDocument<SharedString> watcher = get(service.client("eve").open("plan", type, text -> {
+                text.insertText(0, "High tide");
+                text.getIntervalCollection("part:comments").add(0, 3, JsonObject.of("intervalId", JsonValue.of("t")));
+            }));
+            watcher.edit(text -> text.getIntervalCollection("part:comments").change("t", 5, 8));
+            assertThat(next(events).users()).isEmpty();
+            watcher.edit(text -> {
+                text.insertText(0, "> ");
+                text.getIntervalCollection("part:comments").change("t", 2, 5);
+            });
+            assertThat(next(events).users()).containsExactly("eve");
+        }
     }
 
     @Test
