@@ -72,6 +72,8 @@ assert.deepEqual([owned.initialObjects.votes.value, owned.initialObjects.notes.v
 await assert.rejects(limited.create(form), { status: 403 });
 await assert.rejects(limited.saveVersion("form", "Mine"), { status: 403 });
 assert.throws(() => service.client("Dee", { scopes: scopes.slice(1) }), /must contain doc:read/);
+await assert.rejects(ada.eraseHistory("form"), { status: 501 });
+await assert.rejects(service.client("Dee", { scopes: ["doc:read", "history:since:9"] }).open("form", form), /history:since:9/);
 console.log("users");
 
 const created = await ada.create(schema, { initialize: (objects) => objects.votes.increment(5) });

@@ -57,6 +57,20 @@ class InMemoryServiceTest {
     }
 
     @Test
+    void aHistoryIsNeitherLimitedNorErased() throws Exception {
+        get(ada.open("poll", VOTES));
+        ThalwegClient guest = service.client(JsonObject.builder().put("id", "guest").build(),
+                List.of(Scopes.READ, Scopes.historySince(9)));
+        for (CompletableFuture<?> request : List.of(guest.open("poll", VOTES), guest.history("poll"),
+                guest.openAt("poll", 0, VOTES), guest.namedVersions("poll"))) {
+            assertThatThrownBy(() -> get(request)).hasMessageContainingAll("cannot limit a history", "history:since:9");
+        }
+        assertThatThrownBy(() -> get(ada.eraseHistory("poll"))).hasMessageContaining("cannot erase a history");
+        assertThatThrownBy(() -> get(ada.replaceUser("Bob", new Author("gone", "Gone"))))
+                .hasMessageContaining("cannot manage documents");
+    }
+
+    @Test
     void aPauseMakesEditsConcurrent() throws Exception {
         var hers = get(ada.open("poll", VOTES));
         var his = get(bob.open("poll", VOTES));

@@ -8,6 +8,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.TokenProblem;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.storage.SummaryNode;
@@ -198,10 +199,24 @@ public final class LoopbackLink implements ServiceFactory {
         return false;
     }
 
+    /* Ignoring a limit would let a test pass that gives a user more than the real service does. */
+    private @Nullable Failure unsupportedScope() {
+        for (String scope : scopes == null ? service.options.scopes() : scopes) {
+            if (scope.startsWith(HistoryRequest.SINCE)) {
+                return Failure.permanent(501,
+                        "The in-memory service cannot limit a history, so it refuses a client with the scope " + scope);
+            }
+        }
+        return null;
+    }
+
     void connect(LoopbackConnection connection) {
         connections.add(connection);
+        Failure unsupported = unsupportedScope();
         if (cut) {
             lose(connection, Failure.temporary(0, "the link is cut"));
+        } else if (unsupported != null) {
+            lose(connection, unsupported);
         } else if (!connectFailures.isEmpty()) {
             lose(connection, connectFailures.remove(0));
         } else {
@@ -265,8 +280,11 @@ public final class LoopbackLink implements ServiceFactory {
     <T extends @Nullable Object> void call(Outcome<T> outcome, Request<T> request) {
         Call<T> call = new Call<>(this, outcome);
         calls.add(call);
+        Failure unsupported = unsupportedScope();
         if (cut) {
             fail(call);
+        } else if (unsupported != null) {
+            call.failed(unsupported);
         } else {
             requests.send(latency(), () -> request.run(call));
         }
