@@ -162,6 +162,16 @@ scenario("only comments of earlier releases have the text around their words", [
     assert.deepEqual(comments.entries().find(([key]) => key.startsWith("old/"))[1].around, [16, 35831, 14, 27480]);
 });
 
+scenario("surroundings that the text has lost are not stored again", ["|30 days|"], async ({ ada, bob, ids: [id], settle }) => {
+    bob.comments.reply(id, "Kept");
+    ada.at("|Payment| within").type("Pay");
+    await settle();
+    bob.comments.reply(id, "Later");
+    bob.comments.edit(id, bob.comments.thread(id).comments[0].id, "Edited");
+    const stored = bob.options.container.initialObjects.comments.entries();
+    assert.deepEqual(stored.filter(([, { around }]) => around).map(([, { body }]) => body), ["Kept"]);
+});
+
 scenario("replies, edits, resolving and deleting", ["|30 days|"], async ({ ada, bob, ids: [id], settle }) => {
     const shown = ({ comments }) => comments.thread(id)?.comments.map(({ author, body }) => `${author.name}: ${body}`);
     let events = 0;

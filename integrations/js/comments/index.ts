@@ -8,7 +8,7 @@ import type { TextRange } from "./characters.js";
 import type { Anchor } from "./following.js";
 import { anchorsOf } from "./shared.js";
 import { compareIds, firstOf, Store, type Quotation, type StoredThread } from "./store.js";
-import { surroundingsAt, surroundingsOf, wholeCharacters } from "./surroundings.js";
+import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
 
 export type { CommentedContainer, TextRange };
 
@@ -180,13 +180,15 @@ export class Comments {
     reply(threadId: string, body: string): string {
         const thread = this.#stored(threadId);
         const { text, quote } = firstOf(thread);
-        const around = surroundingsOf(firstOf(thread));
+        const around = remainingSurroundings(this.#anchors.characters, firstOf(thread));
         return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body);
     }
 
     edit(threadId: string, commentId: string, body: string): void {
         const [, comment] = this.#comment(threadId, commentId);
-        this.#anchors.store.map.set(`${threadId}/${commentId}`, { ...comment, body: requireBody(body), edited: Date.now() });
+        const { around: _around, before: _before, after: _after, ...rest } = comment;
+        const kept = remainingSurroundings(this.#anchors.characters, comment) ? comment : rest;
+        this.#anchors.store.map.set(`${threadId}/${commentId}`, { ...kept, body: requireBody(body), edited: Date.now() });
     }
 
     /** Deletes one comment, or without `commentId` all of a thread. A thread ends with its last comment. */

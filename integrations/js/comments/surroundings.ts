@@ -63,3 +63,9 @@ export function compare(characters: Characters, range: TextRange, stored: Surrou
     const sides = [0, 2].filter((i) => found[i] === stored[i] && found[i + 1] === stored[i + 1]).length;
     return { sides, certain: sides === 2 && identifies(characters, context) };
 }
+
+/** Returns what a comment has stored if the text still has it. Otherwise it may have been erased, and must not be stored again. */
+export function remainingSurroundings(characters: Characters, quotation: Quotation): Surroundings | undefined {
+    const stored = surroundingsOf(quotation);
+    return stored && characters.occurrences(quotation.quote).some((range) => compare(characters, range, stored).sides === 2) ? stored : undefined;
+}

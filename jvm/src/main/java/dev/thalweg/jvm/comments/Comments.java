@@ -1,5 +1,6 @@
 package dev.thalweg.jvm.comments;
 
+import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.IntervalCollection;
@@ -160,15 +161,26 @@ public final class Comments {
     /** Adds a comment to a thread, and returns its id. */
     public String reply(String threadId, Author author, String body) {
         List<StoredComment> comments = existing(threadId);
-        return write(threadId, author, body, comments.getLast().order() + 1, comments.getFirst().quotation());
+        Quotation first = comments.getFirst().quotation();
+        return write(threadId, author, body, comments.getLast().order() + 1,
+                hasSurroundings(first) ? first : new Quotation(first.text(), first.quote(), null));
     }
 
     /** Replaces the body of a comment. */
     public void edit(String threadId, String commentId, String body) {
         requireBody(body);
         String key = key(threadId, commentId);
-        map.set(key, ((JsonObject) Objects.requireNonNull(map.get(key))).with("body", JsonValue.of(body))
-                .with("edited", now()));
+        JsonValue stored = Objects.requireNonNull(map.get(key));
+        if (!hasSurroundings(Objects.requireNonNull(StoredComment.read(key, stored)).quotation())) {
+            stored = StoredComments.withoutSurroundings(stored);
+        }
+        map.set(key, ((JsonObject) stored).with("body", JsonValue.of(body)).with("edited", now()));
+    }
+
+    /* Those that the text no longer has may have been erased, and must not be stored again. */
+    private boolean hasSurroundings(Quotation quotation) {
+        return quotation.around() != null && text(quotation)
+                .filter(text -> quotation.isSurroundedIn(Quotation.characters(text, 0, text.getLength()))).isPresent();
     }
 
     /** Deletes a comment. Its thread ends with the last one. */

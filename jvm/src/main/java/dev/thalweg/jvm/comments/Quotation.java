@@ -69,6 +69,15 @@ record Quotation(Handle text, String quote, @Nullable Surroundings around) {
         return range.to - range.from == quote.length() && characters(string, range.from, range.to).equals(quote);
     }
 
+    /** Returns whether any place has the words and what was around them. */
+    boolean isSurroundedIn(String characters) {
+        int from = quote.isEmpty() ? -1 : characters.indexOf(quote);
+        while (from >= 0 && around != null && !around.areAround(characters, new Range(from, from + quote.length()))) {
+            from = characters.indexOf(quote, from + 1);
+        }
+        return from >= 0 && around != null;
+    }
+
     /** Returns the only place that has the words and what was around them, or null. */
     @Nullable
     Range find(String characters) {

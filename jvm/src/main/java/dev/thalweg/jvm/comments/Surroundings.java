@@ -54,9 +54,12 @@ record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterS
 
     /** Returns whether they are around a range, and no other place of the text resembles it. */
     boolean identify(String characters, Range range) {
-        String before = before(characters, range, beforeLength);
-        String after = after(characters, range, afterLength);
-        return equals(of(before, after)) && (isUnique(characters, before) || isUnique(characters, after));
+        return areAround(characters, range) && (isUnique(characters, before(characters, range, beforeLength))
+                || isUnique(characters, after(characters, range, afterLength)));
+    }
+
+    boolean areAround(String characters, Range range) {
+        return equals(of(before(characters, range, beforeLength), after(characters, range, afterLength)));
     }
 
     private static String before(String characters, Range range, int length) {

@@ -10,6 +10,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.dds.string.WriteOption;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
@@ -55,6 +56,24 @@ class CommentsTest {
         assertThat(shown()).containsExactly("pie: [Ada Which?]");
         assertThat(ada.<Integer>read(page -> page.anchors().intervals().size())).isOne();
         assertThat(ada.<Boolean>read(page -> page.comments().thread(tent.id()).isPresent())).isFalse();
+    }
+
+    @Test
+    void surroundingsThatTheTextHasLostAreNotStoredAgain() {
+        ada.edit(page -> page.comments().add(page.body(), "tent", ADA, "Which?"));
+        CommentThread tent = first();
+        ada.edit(page -> page.comments().reply(tent.id(), ADA, "The red one?"));
+        ada.edit(page -> {
+            page.body().removeText(1, 6);
+            page.comments().reply(tent.id(), ADA, "Or the blue?");
+            page.comments().edit(tent.id(), tent.comments().getFirst().id(), "Whose?");
+        });
+        get(ada.synced());
+        assertThat(get(service.client("Cy").<SharedMap, List<String>>read("page",
+                DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE)),
+                map -> map.keys().stream().map(key -> (JsonObject) map.get(key)).filter(comment -> comment.has("around"))
+                        .map(comment -> comment.get("body").toJson()).toList())))
+                .containsExactly("\"The red one?\"");
     }
 
     @Test

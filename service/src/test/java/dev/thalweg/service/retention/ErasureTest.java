@@ -15,6 +15,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.history.internal.Authors;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
@@ -45,6 +46,7 @@ import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -160,6 +162,43 @@ class ErasureTest {
         try (VersionedPlan plan = new VersionedPlan(at(place))) {
             VersionedPlan.age(plan.store);
             assertThat(shownToANewUser(plan)).isEqualTo(shown).startsWith("Gate code: ask Ben");
+        }
+    }
+
+    /** @param random whether the edit is split into chunks, because it cannot be compressed */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void commentsInLargeEditsLoseTheirSurroundingsAndTheirAuthor(boolean random) throws Exception {
+        byte[] padding = new byte[480_000];
+        if (random) {
+            new Random(1).nextBytes(padding);
+        }
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            SharedDocument<Dossier> ada = Dossier.open(plan.ada);
+            int clean = edit(ada, dossier -> dossier.text().insertText(11, "ask"));
+            int large = edit(ada, dossier -> {
+                dossier.addOldComment("thread/first", "cem-4417", "secret-surroundings");
+                dossier.threads().set("thread/reply", ((JsonObject) dossier.threads().get("thread/first"))
+                        .with("around", JsonArray.of(JsonValue.of(5), JsonValue.of(31_007))));
+                dossier.values().set("scan", JsonValue.of(Base64.getEncoder().encodeToString(padding)));
+            });
+            assertThat(plan.store.messages(PLAN, large - 1, large + 1, 1).getFirst().json())
+                    .contains(random ? "chunkedOp" : "packedContents");
+            String shown = shownAt(plan, large);
+
+            get(plan.backend.eraseHistory("plan", clean));
+            assertThat(commentsAt(plan, large)).contains("cem-4417").doesNotContain("secret", "around", "before");
+            assertThat(get(plan.backend.replaceUser("cem-4417", new Author("former-1", "Former user"))))
+                    .containsExactly("plan");
+            assertThat(commentsAt(plan, large)).contains("former-1").doesNotContain("cem-4417");
+            assertThat(shownAt(plan, large).equals(shown)).isTrue();
+            assertThat(new DocumentReader(plan.store, PLAN).verify()).isEmpty();
+        }
+    }
+
+    private static String commentsAt(VersionedPlan plan, int point) {
+        try (SharedDocument<Dossier> earlier = get(plan.ada.openAt("plan", point, Dossier.TYPE))) {
+            return earlier.read(dossier -> dossier.threads().snapshot().toJson());
         }
     }
 

@@ -16,6 +16,11 @@ public final class StoredComments {
 
     private StoredComments() {}
 
+    /** Returns the value of an entry. If that is a comment, it has nothing about the text around its quotation. */
+    public static JsonValue withoutSurroundings(JsonValue value) {
+        return without(value, "before", "after", "around");
+    }
+
     /** Returns the value of an entry. If that is a comment, some of its members are left out. */
     public static JsonValue without(JsonValue value, String... members) {
         if (!(value instanceof JsonObject comment) || !isComment(comment)) {

@@ -101,6 +101,9 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
 
     private static boolean changes(Redaction redaction, ManagedStore store, DocumentKey key)
             throws StoreException, ProtocolException {
+        if (!redaction.packedMessages().isEmpty()) {
+            return true;
+        }
         LogReader log = new LogReader(store, key, -1, LogReader.END);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             if (redaction.message(message) != null) {

@@ -26,6 +26,7 @@ import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class HistoryRewrite {
     private final Redaction redaction;
     private final PastStates states;
     private final int head;
+    private final List<LoggedMessage> packed;
     /* The summaries, the oldest first. */
     private final List<Version> chain = new ArrayList<>();
     /* For each of them that has been dealt with, the commit that takes its place. */
@@ -74,6 +76,7 @@ final class HistoryRewrite {
         if (chain.isEmpty()) {
             throw new ProtocolException("it has no summary");
         }
+        packed = redaction.packedMessages();
     }
 
     /** Applies the redaction to everything that is stored. */
@@ -198,16 +201,19 @@ final class HistoryRewrite {
         // The retention may have deleted a part meanwhile.
         SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
         objects.requireComplete(objects.commit(latest()).tree(), null);
+        // The chunks of an edit fit together only if all of them change at once, also those in summaries.
+        List<LoggedMessage> together = new ArrayList<>(packed);
+        together.removeIf(message -> message.sequenceNumber() <= after);
         // The service reads the acknowledgements after the latest summary, and needs the commits that they name.
-        List<LoggedMessage> acknowledgements = new ArrayList<>();
         for (LoggedMessage logged : store.quorumMessages(key, chain.getLast().sequenceNumber(), head + 1)) {
             SequencedMessage message = logged.read();
             if (message.type() == MessageType.SUMMARY_ACK && message.body() instanceof MessageBody.SummaryAck ack) {
-                acknowledgements.add(new LoggedMessage(logged.sequenceNumber(), true,
+                together.add(new LoggedMessage(logged.sequenceNumber(), true,
                         logged.json().replace(ack.handle(), commits.getOrDefault(ack.handle(), latest()))));
             }
         }
-        rewrite(acknowledgements, new RefChange(key, key.documentId(), chain.getLast().id(), latest(), Set.of()));
+        together.sort(Comparator.comparingInt(LoggedMessage::sequenceNumber));
+        rewrite(together, new RefChange(key, key.documentId(), chain.getLast().id(), latest(), Set.of()));
     }
 
     private void rewrite(List<LoggedMessage> messages, @Nullable RefChange ref) throws Refusal, StoreException {

@@ -13,6 +13,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class Redaction {
     /* The replacement of each object that has been read. Summaries share most of theirs. */
     private final Map<String, String> replaced = new HashMap<>();
     private final List<GitObject> added = new ArrayList<>();
+    private final PackedEdits packed = new PackedEdits(this::comments);
 
     private Redaction(DocumentStore store, DocumentKey key, UnaryOperator<JsonObject> users,
             Function<JsonObject, JsonValue> comments) {
@@ -49,9 +52,9 @@ final class Redaction {
         this.comments = comments;
     }
 
-    /** Returns one that deletes the text which comments of earlier releases have stored around their quotations. */
+    /** Returns one that deletes what comments have stored about the text around their quotations. */
     static Redaction ofSurroundings(DocumentStore store, DocumentKey key) {
-        return new Redaction(store, key, user -> user, comment -> StoredComments.without(comment, "before", "after"));
+        return new Redaction(store, key, user -> user, StoredComments::withoutSurroundings);
     }
 
     /** Returns one that gives a user another id and name, and drops the other members of the claim {@code user}. */
@@ -74,7 +77,20 @@ final class Redaction {
                 creator == null ? commit.message() : new Creator(user(creator.user())).message() + "\n");
     }
 
-    /** Returns the replacement of a message, or null if it stays. */
+    /**
+     * Returns the replacements of the compressed and chunked messages of the log, in order. This must be the first
+     * call, because a summary can contain some chunks of an edit.
+     */
+    List<LoggedMessage> packedMessages() throws StoreException {
+        LogReader log = new LogReader(store, key, -1, LogReader.END);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            packed.add(message.json());
+        }
+        return new TreeMap<>(packed.replacements()).entrySet().stream()
+                .map(message -> new LoggedMessage(message.getKey(), false, message.getValue().toJson())).toList();
+    }
+
+    /** Returns the replacement of any other message, or null if it stays. */
     @Nullable
     LoggedMessage message(LoggedMessage message) {
         String json = message.shapesQuorum() || message.json().contains("author")
@@ -129,10 +145,22 @@ final class Redaction {
         String json = switch (path) {
             case ProtocolState.FOLDER + "/quorumMembers" -> edit(text,
                     members -> each(members, pair -> each(pair, part -> member(part, "client", this::client))));
-            case ".logTail/logTail" -> edit(text, messages -> each(messages, this::message));
+            case ".logTail/logTail" -> edit(text, this::logTail);
+            case ".chunks", ".app/.chunks" -> edit(text, clients -> each(clients, packed::ofSummary));
             default -> text.contains("author") ? edit(text, this::comments) : null;
         };
         return replace(id, json == null ? null : GitBlob.of(json));
+    }
+
+    /* The log may no longer have these messages. */
+    private JsonValue logTail(JsonValue messages) {
+        if (messages instanceof JsonArray array) {
+            array.values().forEach(message -> packed.add(message.toJson()));
+        }
+        return each(messages, value -> {
+            JsonValue replacement = value instanceof JsonObject message ? packed.replacement(message) : null;
+            return replacement == null ? message(value) : replacement;
+        });
     }
 
     private String replace(String id, @Nullable GitObject replacement) {
