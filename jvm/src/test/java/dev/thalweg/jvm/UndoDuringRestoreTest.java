@@ -17,6 +17,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.DocumentType;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -259,6 +261,29 @@ class UndoDuringRestoreTest {
         assertThat(noor.canUndo()).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anUndoReturnsOnceAfterTheDocumentWasOpenedAgain(int times, @TempDir Path folder) {
+        try (ThalwegClient device = service.client("Noor")) {
+            SharedDocument<Recipe> stored = device.open(ID, Recipe.TYPE, folder).join();
+            edit(stored, UndoDuringRestoreTest::removeFromEach);
+            stored.synced().join();
+            stored.disconnect();
+            for (int i = 0; i < times; i++) {
+                assertThat(i % 2 == 0 ? stored.undo() : stored.redo()).isTrue();
+            }
+            stored.edit(recipe -> {
+                recipe.type("two |", "red ");
+                recipe.table.setCell(1, 1, JsonValue.of("2"));
+                recipe.guests.increment(-1);
+            });
+        }
+        restore(point);
+        service.client("Noor").open(ID, Recipe.TYPE, folder).join().synced().join();
+        assertThat(read(Recipe::all)).containsExactly("[Soak the beans][Chop two red onions][Serve]",
+                "beans 2 kg, onions 2 pc, salt 1 tsp", "[{pot,big},spoon,{pan,flat}]", -1L);
+    }
+
     @Test
     void theUndoStaysIfASecondRestoreTakesBackTheFirst() {
         List<Object> first = read(Recipe::all);
@@ -280,7 +305,7 @@ class UndoDuringRestoreTest {
         edit(paul, recipe -> {
             recipe.delete("[Serve]");
             recipe.table.removeRows(1, 1);
-            recipe.list().remove(0, 1);
+            recipe.list().get(0).set("size", TreeContent.of("deep"));
             recipe.guests.increment(3);
         });
         undoOffline(recipe -> {}, recipe -> {});

@@ -11,6 +11,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RepeatingKernel;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -20,6 +21,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -286,7 +288,11 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         if (pending++ == 0) {
             container.submissions.returns.deletions.edited(this);
         }
-        container.submissions.submit(new PendingOp.Edit(this, operation, envelope(contents)));
+        Restores restores = ChannelDriver.restores(Objects.requireNonNull(object));
+        int undoes = restores.undoes;
+        // Listeners run afterwards, and their edits are no undos.
+        restores.undoes = 0;
+        container.submissions.submit(new PendingOp.Edit(this, operation, envelope(contents), undoes));
     }
 
     @Override

@@ -37,8 +37,12 @@ sealed interface PendingOp {
                 || this instanceof Stored stored && stored.operation().automatic;
     }
 
-    /** An operation of a DDS. */
-    record Edit(Channel owner, ChannelOperation operation, String text) implements PendingOp {}
+    /**
+     * An operation of a DDS.
+     *
+     * @param undoes see {@link dev.thalweg.dds.internal.Restores#undoes}
+     */
+    record Edit(Channel owner, ChannelOperation operation, String text, int undoes) implements PendingOp {}
 
     /** The creation of a channel. */
     record Attach(DataStores owner, DataStore store, Channel channel, String text) implements PendingOp {}

@@ -29,7 +29,7 @@ final class Restoring {
             if (edit != null) {
                 Channel channel = stores.resolve(path);
                 SharedObject<?, ?> object = channel == null || channel.quarantine() != null ? null : channel.object();
-                return object != null && ChannelDriver.restore(object, edit);
+                return object != null && restore(object, edit, operation.undoes);
             }
             // The sequence number -1 marks what other clients cannot see yet.
             OperationContext unsequenced = new OperationContext(-1, -1, -1, "", container.quorum);
@@ -49,6 +49,15 @@ final class Restoring {
             return true;
         } catch (ProtocolException | RuntimeException e) {
             return false;
+        }
+    }
+
+    private static boolean restore(SharedObject<?, ?> object, JsonValue edit, int undoes) throws ProtocolException {
+        ChannelDriver.restores(object).undoes = undoes;
+        try {
+            return ChannelDriver.restore(object, edit);
+        } finally {
+            ChannelDriver.restores(object).undoes = 0;
         }
     }
 }

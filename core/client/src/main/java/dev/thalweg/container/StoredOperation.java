@@ -28,13 +28,16 @@ final class StoredOperation {
     final @Nullable String bytes;
     /** See {@link PendingOp#automatic}. */
     final boolean automatic;
+    /** See {@link PendingOp.Edit#undoes}. */
+    final int undoes;
 
     StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes) {
-        this(kind, text, metadata, bytes, false);
+        this(kind, text, metadata, bytes, false, 0);
     }
 
     private StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes,
-            boolean automatic) {
+            boolean automatic, int undoes) {
+        this.undoes = undoes;
         this.kind = kind;
         this.text = text;
         this.metadata = metadata;
@@ -45,7 +48,8 @@ final class StoredOperation {
     static StoredOperation of(PendingOp operation) {
         return operation instanceof PendingOp.Stored stored ? stored.operation()
                 : new StoredOperation(isDependent(operation) ? DEPENDENT : REPEATABLE, operation.text(),
-                        operation.metadata(), null, operation.automatic());
+                        operation.metadata(), null, operation.automatic(),
+                        operation instanceof PendingOp.Edit edit ? edit.undoes() : 0);
     }
 
     static boolean isDependent(PendingOp operation) {
@@ -55,7 +59,8 @@ final class StoredOperation {
     static StoredOperation read(JsonValue value) throws ProtocolException {
         JsonObject json = JsonCasts.object(value, "operation");
         return new StoredOperation(json.integer("kind", REPEATABLE, WITHHELD), json.string("contents"),
-                json.optionalObject("metadata"), json.optionalString("bytes"), json.optionalBool("automatic", false));
+                json.optionalObject("metadata"), json.optionalString("bytes"), json.optionalBool("automatic", false),
+                json.optionalInteger("undoes", 0, Integer.MAX_VALUE, 0));
     }
 
     void write(JsonWriter writer) {
@@ -69,12 +74,15 @@ final class StoredOperation {
         if (automatic) {
             writer.name("automatic").bool(true);
         }
+        if (undoes > 0) {
+            writer.name("undoes").number(undoes);
+        }
         writer.endObject();
     }
 
     /** Returns the operation for a state other than the one in which it was made. */
     StoredOperation withoutState() {
-        return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic) : this;
+        return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic, 0) : this;
     }
 
     /** Returns the envelope, or an empty object if it is invalid. */

@@ -210,7 +210,8 @@ final class Withdrawing {
                 if (again == null) {
                     return false;
                 } else if (again != edit.operation()) {
-                    operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()));
+                    operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()),
+                            edit.undoes());
                 }
             }
             kept.add(operation);

@@ -127,7 +127,8 @@ final class CounterTracker extends Tracker<CounterOperation> {
         private @Nullable Reason add(long difference, List<Runnable> back) {
             Undoable reverted = last;
             Undoable next = new Undoable(restores);
-            perform(new PendingIncrement(next), () -> counter.increment(difference));
+            restores.undoing(reverted.lastAcknowledged(),
+                    () -> perform(new PendingIncrement(next), () -> counter.increment(difference)));
             next.reverts(reverted);
             last = next;
             back.add(() -> last = reverted);

@@ -9,12 +9,16 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a counter: the sequenced value and the sum of this client's pending increments. Additions
  * commute, so readers see the sum of both.
  */
 final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent> {
+    /** Null until a counter has this kernel. */
+    @Nullable
+    StoredUndos undos;
     private final PendingOperations<Increment> pending = new PendingOperations<>();
     private double sequenced;
     private double pendingAmount;
@@ -41,6 +45,15 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     }
 
     @Override
+    public CounterOperation restore(JsonValue contents, int reference) throws ProtocolException {
+        CounterOperation operation = read(contents);
+        if (undos != null) {
+            undos.restored(increment(operation));
+        }
+        return operation;
+    }
+
+    @Override
     public List<CounterEvent> detached(CounterOperation operation) {
         double amount = increment(operation).amount();
         sequenced += amount;
@@ -51,6 +64,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     public List<CounterEvent> local(CounterOperation operation) {
         Increment increment = increment(operation);
         pending.add(increment);
+        if (undos != null) {
+            undos.applied(increment, true);
+        }
         pendingAmount += increment.amount();
         return incremented(increment.amount(), true);
     }
@@ -59,6 +75,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     public List<CounterEvent> sequenced(CounterOperation operation, OperationContext context, boolean own) {
         Increment increment = increment(operation);
         sequenced += increment.amount();
+        if (undos != null) {
+            undos.sequenced(increment, context);
+        }
         if (!own) {
             return incremented(increment.amount(), false);
         }
@@ -71,6 +90,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     public List<CounterEvent> rollback(CounterOperation operation) {
         Increment increment = increment(operation);
         pending.rollback(increment);
+        if (undos != null) {
+            undos.applied(increment, false);
+        }
         removePending(increment);
         return incremented(-increment.amount(), true);
     }

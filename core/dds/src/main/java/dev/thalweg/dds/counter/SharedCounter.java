@@ -20,6 +20,7 @@ public final class SharedCounter extends SharedObject<CounterOperation, CounterE
     private SharedCounter(String id, CounterKernel kernel) {
         super(id, kernel);
         this.kernel = kernel;
+        kernel.undos = new StoredUndos(this);
     }
 
     @Override

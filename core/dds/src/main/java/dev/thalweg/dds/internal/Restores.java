@@ -18,6 +18,11 @@ public final class Restores {
     public @Nullable Listener<Object> recorder;
     /** Whether the edit that is being submitted only removes what both an undo and a restore have brought back. */
     public boolean repairing;
+    /**
+     * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
+     * otherwise 0. A store keeps it, so that the edit can be repaired after the document has been opened again.
+     */
+    public int undoes;
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
 
@@ -80,6 +85,16 @@ public final class Restores {
             }
         } else if (recorded != null) {
             recorded.restore = restore;
+        }
+    }
+
+    /** Submits one edit with a value of {@link #undoes}. */
+    public void undoing(int sequenceNumber, Runnable edit) {
+        undoes = sequenceNumber;
+        try {
+            edit.run();
+        } finally {
+            undoes = 0;
         }
     }
 

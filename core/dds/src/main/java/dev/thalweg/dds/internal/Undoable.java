@@ -66,6 +66,15 @@ public final class Undoable {
         return rolledBack;
     }
 
+    /** Returns the sequence number of the edit, or else of the latest acknowledged one that it undoes or redoes, or 0. */
+    public int lastAcknowledged() {
+        Undoable edit = this;
+        while (edit != null && edit.sequenceNumber == Integer.MAX_VALUE) {
+            edit = edit.reverted;
+        }
+        return edit == null ? 0 : edit.sequenceNumber;
+    }
+
     /** Returns whether the edit waits for its acknowledgement. */
     public boolean isPending() {
         return !rolledBack && sequenceNumber == Integer.MAX_VALUE;

@@ -30,6 +30,8 @@ final class DoubledLines {
     /* The values with which undos and restores have inserted lines, by the lines that cross. */
     private final Map<Line, Map<Line, JsonValue>> inserted = new HashMap<>();
     private final Set<Object> restored = new HashSet<>();
+    /* The lines that the latest undo from a store has inserted. Its writes to them follow. */
+    private @Nullable Lines stored;
     private boolean waiting;
 
     DoubledLines(MatrixKernel kernel) {
@@ -39,6 +41,22 @@ final class DoubledLines {
     /** Notes a value with which a line has been inserted. */
     void inserted(Line line, Line crossing, JsonValue value) {
         inserted.computeIfAbsent(line, absent -> new HashMap<>()).put(crossing, value);
+    }
+
+    /** Called for each edit of rows or columns of an undo that comes from a store. */
+    void stored(MatrixOperation operation) {
+        for (SequenceEdit edit : operation.edits) {
+            stored = edit instanceof SequenceEdit.Insert insert ? (Lines) insert.content() : null;
+        }
+    }
+
+    /** Called for each write of such an undo. */
+    void stored(Write write) {
+        if (write.value != null && write.row.lines == stored) {
+            inserted(write.row, write.column, write.value);
+        } else if (write.value != null && write.column.lines == stored) {
+            inserted(write.column, write.row, write.value);
+        }
     }
 
     /** Called for each sequenced write of a restore. */

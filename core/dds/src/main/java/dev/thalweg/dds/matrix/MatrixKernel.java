@@ -153,8 +153,14 @@ final class MatrixKernel
 
     @Override
     public List<MatrixEvent> local(MatrixOperation operation) {
-        if (operation.axis != null) {
-            edit(operation, operation.axis, reference.getAsInt());
+        int undoes = !operation.restored || matrix == null ? 0 : ChannelDriver.restores(matrix).undoes;
+        Axis axis = operation.axis;
+        if (axis != null) {
+            edit(operation, axis, reference.getAsInt());
+            if (undoes > 0) {
+                operation.stamps.forEach(stamp -> axis.sequence.reinsertions.addStored(stamp, undoes));
+                doubled.stored(operation);
+            }
             return events.take();
         }
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
@@ -162,6 +168,9 @@ final class MatrixKernel
         Cells.open(write.row, write.column).add(write);
         operation.write = write;
         write.restores = operation.restores;
+        if (undoes > 0) {
+            doubled.stored(write);
+        }
         events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
         return events.take();
     }

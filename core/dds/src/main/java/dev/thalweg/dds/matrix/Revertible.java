@@ -25,6 +25,8 @@ public final class Revertible {
     private final SharedMatrix matrix;
     private final List<Change> changes = new ArrayList<>(1);
     private final Undoable undoable;
+    /* For its operations, see Restores.undoes. */
+    private int undoes;
 
     Revertible(SharedMatrix matrix) {
         this.matrix = matrix;
@@ -57,6 +59,7 @@ public final class Revertible {
             return null;
         }
         Revertible redo = new Revertible(matrix);
+        redo.undoes = undoable.lastAcknowledged();
         matrix.withoutListeners(() -> {
             for (int i = changes.size() - 1; i >= 0; i--) {
                 switch (changes.get(i)) {
@@ -123,7 +126,7 @@ public final class Revertible {
     private void send(MatrixOperation operation, boolean recorded) {
         operation.reverts = true;
         operation.revertible = recorded ? this : null;
-        matrix.send(operation);
+        ChannelDriver.restores(matrix).undoing(undoes, () -> matrix.send(operation));
     }
 
     /** Releases what the matrix keeps for these operations. Afterwards, {@link #revert} does nothing. */

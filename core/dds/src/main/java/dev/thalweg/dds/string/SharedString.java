@@ -342,7 +342,9 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         Revertible redo = operation.revertible();
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
-        return send(operation) ? redo : null;
+        boolean empty = operation.edits.isEmpty() && operation.interval == null;
+        ChannelDriver.restores(this).undoing(revertible.undoable().lastAcknowledged(), () -> send(operation));
+        return empty ? null : redo;
     }
 
     /** Called before an operation of a restore is applied. */

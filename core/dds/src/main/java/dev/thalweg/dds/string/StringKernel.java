@@ -125,6 +125,10 @@ final class StringKernel
     @Override
     public List<StringEvent> local(StringOperation operation) {
         apply(operation);
+        int undoes = operation.stored == null || string == null ? 0 : ChannelDriver.restores(string).undoes;
+        if (undoes > 0) {
+            operation.stamps.forEach(stamp -> sequence.reinsertions.addStored(stamp, undoes));
+        }
         if (operation.revertible != null && operation.reverts != null) {
             operation.revertible.undoable().reverts(operation.reverts.undoable());
         }

@@ -15,8 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Such a restore inserts the same units.
  */
 public final class Reinsertions {
-    /** The edits that have inserted and removed the original of a copy. */
-    private record Origin(Stamp insertion, Stamp removal) {}
+    /**
+     * The edits that have inserted and removed the original of a copy.
+     *
+     * @param insertion null if the copy comes from a store
+     */
+    private record Origin(@Nullable Stamp insertion, Stamp removal) {}
 
     /**
      * What waits for a repair.
@@ -47,6 +51,19 @@ public final class Reinsertions {
         }
     }
 
+    /**
+     * Notes an edit of an undo that comes from a store.
+     *
+     * @param removedAt the sequence number of the edit that it undoes
+     */
+    public void addStored(Stamp edit, int removedAt) {
+        if (edit.edit instanceof SequenceEdit.Insert) {
+            Stamp removal = new Stamp(null, 0);
+            removal.sequenceNumber = removedAt;
+            origins.put(edit, new Origin(null, removal));
+        }
+    }
+
     private void forgetExpired() {
         while (!origins.isEmpty()) {
             Stamp oldest = origins.keySet().iterator().next();
@@ -72,7 +89,8 @@ public final class Reinsertions {
         if (restore != latest) {
             latest = restore;
             origins.forEach((copy, origin) -> {
-                if (restore.isConcurrentTo(copy.sequenceNumber) && restore.reverts(removalOf(origin, restore))) {
+                if (restore.isConcurrentTo(copy.sequenceNumber) && restore.reverts(removalOf(origin, restore))
+                        && (origin.insertion != null || isShown(copy))) {
                     tag(copy, waiting(restore).own);
                 }
             });
@@ -100,6 +118,16 @@ public final class Reinsertions {
             known = origins.getOrDefault(known.insertion, known);
         }
         return known.removal.sequenceNumber;
+    }
+
+    /* A store does not say which removed copies a later undo has replaced. */
+    private static boolean isShown(Stamp copy) {
+        for (Run run : copy.inOrder()) {
+            if (run.shown > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Doubled waiting(Restore restore) {

@@ -94,6 +94,10 @@ final class EqualElements {
             if (!edited) {
                 keep(editor, copy, node);
             } else if (!filled.contains(copy) && Contents.toJson(copy).equals(content.json)) {
+                // The restore has put the neighbours around its own element.
+                if (content.array == node.parent() && content.array == copy.parent()) {
+                    editor.move(content.array, copy.index(), content.array, node.index(), node.index() + 1);
+                }
                 keep(editor, node, copy);
             }
         });
