@@ -438,6 +438,10 @@ export class ThalwegClient {
     openAt(id: string, sequenceNumber: number): Promise<Container<RootSchema>>;
     /** With the option `addMissing`, the parts that were added after the point are empty. */
     openAt<S extends ContainerSchema>(id: string, sequenceNumber: number, schema: S, options?: WaitOptions & { readonly addMissing?: boolean }): Promise<Container<S>>;
+    /** Opens a private copy of an existing document, for example for a dialog with Save and Cancel. */
+    draft(id: string): Promise<Draft<RootSchema>>;
+    /** With a `sequenceNumber`, the promise rejects like that of {@link openAt}. */
+    draft<S extends ContainerSchema>(id: string, schema: S, options?: DraftOptions): Promise<Draft<S>>;
     /** Lists the named versions of a document, the latest point first. */
     namedVersions(id: string, options?: WaitOptions): Promise<NamedVersion[]>;
     /** Gives a name to a point, by default to the latest one that the service has stored. */
@@ -625,9 +629,45 @@ export interface UnsentEdit {
     readonly reason: string;
 }
 
+/** Options for opening a {@link Draft}. */
+export interface DraftOptions extends Pick<OpenOptions, "signal" | "addMissing" | "undoAll"> {
+    /** The point in the history that is copied. By default, the latest one that the service has stored. */
+    readonly sequenceNumber?: number | undefined;
+}
+
+/**
+ * A private copy of a document. It receives no edits of others, and sends its own only when it is merged. They then merge like
+ * edits that were made offline. {@link close} discards it.
+ *
+ * A draft has no connection and no store. Nobody sees its presence, and {@link synced} waits for the merge. It cannot upload
+ * blobs, or edit queues, registers, claims, pacts and tasks.
+ */
+export class Draft<S extends ContainerSchema = ContainerSchema> extends Container<S> {
+    private constructor();
+    /**
+     * Sends all edits as one batch, which the service stores completely or not at all. This waits while there is no connection.
+     * Meanwhile the draft is {@link readOnly}.
+     *
+     * After a success the draft is closed, and can still be read. After a failure it keeps its edits, and may also show those
+     * that others have made. If a rule has rejected it, it can be corrected and merged again.
+     *
+     * @returns the sequence number of the batch, or that of the draft if it has no edits. It rejects with status 403 because of
+     * a rule, a lock or the token, with 410 if the service no longer has the history since the draft's point, and with 413 if
+     * the batch is too large. After status 0, for example if the draft was closed meanwhile, the edits may have been stored
+     */
+    merge(): Promise<number>;
+    /**
+     * Like {@link merge}, but only if the document has no edit after the point at which the draft was opened.
+     *
+     * @returns also rejects with status 409 if there is such an edit, and with 501 if the service cannot decide that. The draft
+     * can still be merged with {@link merge} then
+     */
+    mergeIfUnchanged(): Promise<number>;
+}
+
 /** A document and its connection to the service. */
 export class Container<S extends ContainerSchema = ContainerSchema> implements Emitter<ContainerEvents> {
-    private constructor();
+    protected constructor();
     /**
      * Uploads a detached document to the service and connects to it.
      *
@@ -803,8 +843,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /**
      * Undoes the latest edit of this client; a call of {@link edit} counts as one. What others have written since stays.
      *
-     * Only for documents from {@link ThalwegClient.open} and {@link ThalwegClient.create}, which record the edits of maps,
-     * directories, cells, counters, OR-maps, strings, trees and matrices among the initial objects, or all of them
+     * Only for drafts and documents from {@link ThalwegClient.open} and {@link ThalwegClient.create}, which record the edits of
+     * maps, directories, cells, counters, OR-maps, strings, trees and matrices among the initial objects, or all of them
      * with {@link OpenOptions.undoAll}.
      *
      * @returns whether anything was undone

@@ -50,6 +50,7 @@ const sidebar = [
     section("Backends", [
       page("Embed the service", "in-process"),
       page("Rules", "rules"),
+      page("Drafts", "drafts"),
       page("History", "history"),
       page("Withhold and erase history", "erasure"),
       page("Manage documents", "managing"),
@@ -110,6 +111,7 @@ const sidebar = [
       page("Undo and restores", "specifications/undo"),
       page("What rules see", "specifications/rules"),
       page("Details of the history", "specifications/history"),
+      page("Details of drafts", "specifications/drafts"),
       page("Sync API", "specifications/sync-api"),
       page("Peer protocol", "specifications/peers"),
       page("File format", "specifications/event-file"),

@@ -247,6 +247,29 @@ const tests = {
         }
     },
 
+    async drafts() {
+        const client = new ThalwegClient({ url, tokenProvider: tokens("Ada"), webSocket });
+        const document = await client.open(id, schema, {
+            initialize: ({ tree }) => tree.viewWith(configuration).initialize([{ title: "Mast", votes: 0 }]),
+        });
+        const draft = await client.draft(id, schema);
+        let cards;
+        const page = mount(undefined, h(() => {
+            cards = useTree(draft.initialObjects.tree, configuration);
+            const { dirty, readOnly } = useStatus(draft);
+            return `${useValue(cards, ([card]) => `${card.title} ${card.votes}`)} ${dirty} ${readOnly}`;
+        }));
+        await page.shows("Mast 0 false false");
+        cards[0].title = "Boom";
+        document.initialObjects.tree.viewWith(configuration).root[0].votes = 3;
+        await document.synced();
+        await page.shows("Boom 0 true false");
+        await assert.rejects(draft.mergeIfUnchanged(), { status: 409 });
+        await page.shows("Boom 3 true false");
+        await draft.merge();
+        await page.shows("Boom 3 false true");
+    },
+
     async presence() {
         function Others({ mine }) {
             const [others, setMine] = usePresence(useDocument(id, schema), "selection");

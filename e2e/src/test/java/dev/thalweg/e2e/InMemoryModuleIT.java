@@ -23,6 +23,13 @@ class InMemoryModuleIT {
                 .containsExactly("settled", "paused", "users", "stored", "refused", "closed", "bundled");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"thalweg.js", "thalweg-full.js"})
+    void drafts(String module) throws Exception {
+        assertThat(ProcessCommand.of("node", "e2e/module/drafts.mjs", "web/target/module/" + module).folder(ROOT).run()
+                .lines()).containsExactly("merged", "changed", "closed", "refused");
+    }
+
     @Test
     void rejections() throws Exception {
         assertThat(ProcessCommand.of("node", "e2e/module/decisions.mjs", "web/target/module/thalweg-full.js")

@@ -28,8 +28,8 @@ class ReactIT {
             assertThat(ProcessCommand.of("node", "--preserve-symlinks", "hooks.mjs", browser.server().address(""),
                     empty.address(""), folder.toString()).folder(project).limit(LIMIT).run().lines())
                     .containsExactly("sharing", "hiding", "unsent", "failures", "two failures", "cards", "releases",
-                            "sources", "status", "presence", "client", "handles", "replacement", "server", "comments",
-                            "text");
+                            "sources", "status", "drafts", "presence", "client", "handles", "replacement", "server",
+                            "comments", "text");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
 import dev.thalweg.container.internal.FallbackSummaries;
+import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
@@ -254,6 +255,25 @@ public final class JsClient {
             Structures.Schema wanted = new Opening(schema, options).schema;
             versions(id).openAt(Js.integer(sequenceNumber, POINT), wanted.structures(),
                     Outcome.then(outcome, container -> outcome.succeeded(wrap(container, wanted))));
+        }, container -> container, JsContainer::end);
+    }
+
+    /** Opens a private copy of a document, whose edits are sent when it is merged. */
+    @JSExport
+    public JSPromise<Object> draft(JSObject id, JSObject schema, JSObject options) {
+        return JsPromises.<JsContainer>start(options, outcome -> {
+            Opening opening = new Opening(schema, options);
+            Outcome<Mergeable> copied = Outcome.then(outcome, copy -> {
+                JsDraft made = new JsDraft(copy, platform, opening.schema.typed());
+                opened.accept(made);
+                outcome.succeeded(made.recordingEdits(opening.undoAll));
+            });
+            JSObject point = Js.member(options, POINT);
+            if (Js.missing(point)) {
+                versions(id).draft(opening.schema.structures(), copied);
+            } else {
+                versions(id).draft(Js.integer(point, POINT), opening.schema.structures(), copied);
+            }
         }, container -> container, JsContainer::end);
     }
 

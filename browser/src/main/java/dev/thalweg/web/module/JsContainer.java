@@ -36,8 +36,8 @@ import org.teavm.jso.core.JSPromise;
  * reject then, also those of operations that do not report it, such as reading a blob.
  */
 @JSClass(name = "Container")
-public final class JsContainer {
-    private static final double CLOSE_MILLIS = 5_000;
+public class JsContainer {
+    static final double CLOSE_MILLIS = 5_000;
     private static final String CHANGED = "changed";
 
     final PendingWrites writes;
@@ -235,10 +235,14 @@ public final class JsContainer {
     }
 
     private void endWhenSynced(Outcome<Boolean> outcome) {
-        Runnable finish = () -> {
+        awaitEdits(() -> {
             end();
             outcome.succeeded(true);
-        };
+        });
+    }
+
+    /** Runs a task when closing need not wait for pending edits any longer. */
+    void awaitEdits(Runnable finish) {
         if (offline) {
             finish.run();
         } else {
