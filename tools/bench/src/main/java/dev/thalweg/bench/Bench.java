@@ -14,6 +14,7 @@ import dev.thalweg.bench.load.ScaleBenchmark;
 import dev.thalweg.bench.load.ServiceBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
+import dev.thalweg.bench.replica.DraftsBenchmark;
 import dev.thalweg.bench.replica.RejectionsBenchmark;
 import dev.thalweg.bench.replica.ReplicaBenchmark;
 import dev.thalweg.bench.size.SizeReport;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Command;
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,
     GrowthBenchmark.class, SummariesBenchmark.class, BoardBenchmark.class, HistoryBenchmark.class,
-    ReplicaBenchmark.class, RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
+    ReplicaBenchmark.class, DraftsBenchmark.class,
+    RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
 
