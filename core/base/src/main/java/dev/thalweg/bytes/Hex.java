@@ -33,13 +33,17 @@ public final class Hex {
         }
         byte[] bytes = new byte[text.length() / 2];
         for (int i = 0; i < bytes.length; i++) {
-            int high = DIGITS.indexOf(text.charAt(2 * i));
-            int low = DIGITS.indexOf(text.charAt(2 * i + 1));
+            int high = digit(text.charAt(2 * i));
+            int low = digit(text.charAt(2 * i + 1));
             if (high < 0 || low < 0) {
                 return null;
             }
             bytes[i] = (byte) (high << 4 | low);
         }
         return bytes;
+    }
+
+    private static int digit(char c) {
+        return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
     }
 }

@@ -76,7 +76,7 @@ final class SummaryWriter {
                         + " in a way that is not supported here";
             }
             for (Channel channel : store.channels().values()) {
-                if (channel.attachedAt() >= 0 && !unchanged(channel, base) && !writable(channel)
+                if (channel.attachedAt() >= 0 && !writable(channel) && !unchanged(channel, base)
                         && channel.changedAt() > Math.max(channel.attachedAt(), 0)) {
                     return "channel " + channel.path() + " of type " + channel.attributes().type()
                             + " was changed by operation " + channel.changedAt() + " and cannot be summarized here"

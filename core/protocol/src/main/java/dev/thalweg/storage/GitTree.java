@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class GitTree implements GitObject {
     private final List<Entry> entries;
     private final byte[] body;
-    private final String id;
+    /* Computed on first access: objects read by their id need not be hashed. */
+    private @Nullable String id;
 
     /**
      * An entry of a tree.
@@ -35,10 +36,10 @@ public final class GitTree implements GitObject {
         }
     }
 
-    private GitTree(List<Entry> entries) {
-        this.entries = entries;
-        this.body = write(entries);
-        this.id = GitObject.id("tree", body);
+    private GitTree(List<Entry> entries, byte[] body) throws ProtocolException {
+        this.entries = List.copyOf(entries);
+        this.body = body;
+        requireDistinct();
     }
 
     /**
@@ -60,9 +61,7 @@ public final class GitTree implements GitObject {
                         + entry.id + "'");
             }
         }
-        GitTree tree = new GitTree(List.copyOf(sorted));
-        tree.requireDistinct();
-        return tree;
+        return new GitTree(sorted, write(sorted));
     }
 
     /** Returns the entries in git's order. */
@@ -80,7 +79,12 @@ public final class GitTree implements GitObject {
 
     @Override
     public String id() {
-        return id;
+        String known = id;
+        if (known == null) {
+            known = GitObject.id(kind(), body);
+            id = known;
+        }
+        return known;
     }
 
     @Override
@@ -95,6 +99,8 @@ public final class GitTree implements GitObject {
 
     static GitTree read(byte[] body) throws ProtocolException {
         List<Entry> entries = new ArrayList<>();
+        // Whether the entries are valid, and writing them would give the same bytes.
+        boolean canonical = true;
         int at = 0;
         while (at < body.length) {
             int space = indexOf(body, ' ', at);
@@ -103,11 +109,23 @@ public final class GitTree implements GitObject {
                 throw new ProtocolException("tree of " + body.length + " bytes is truncated at byte " + at);
             }
             String mode = text(body, at, space);
-            entries.add(new Entry(text(body, space + 1, nul), mode.equals("40000"),
-                    Hex.encode(body, nul + 1, nul + 21)));
+            Entry entry = new Entry(text(body, space + 1, nul), mode.equals("40000"),
+                    Hex.encode(body, nul + 1, nul + 21));
+            canonical = canonical && mode.equals(entry.mode()) && isAsciiName(body, space + 1, nul)
+                    && (entries.isEmpty() || compare(entries.get(entries.size() - 1), entry) < 0);
+            entries.add(entry);
             at = nul + 21;
         }
-        return of(entries);
+        return canonical ? new GitTree(entries, body) : of(entries);
+    }
+
+    private static boolean isAsciiName(byte[] bytes, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (bytes[i] <= 0 || bytes[i] == '/') {
+                return false;
+            }
+        }
+        return to > from;
     }
 
     private static byte[] write(List<Entry> entries) {
@@ -183,16 +201,16 @@ public final class GitTree implements GitObject {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof GitTree that && that.id.equals(id);
+        return other instanceof GitTree that && that.id().equals(id());
     }
 
     @Override
     public int hashCode() {
-        return id.hashCode();
+        return id().hashCode();
     }
 
     @Override
     public String toString() {
-        return "tree " + id;
+        return "tree " + id();
     }
 }
