@@ -1,5 +1,7 @@
 package dev.thalweg.json;
 
+import org.jspecify.annotations.Nullable;
+
 /** Escape sequences for characters that JSON strings cannot contain literally. */
 final class JsonEscapes {
     private static final String HEX = "0123456789abcdef";
@@ -16,6 +18,19 @@ final class JsonEscapes {
             }
         }
         return length;
+    }
+
+    /**
+     * Returns the index of the quote that ends a string, given an index of a backslash that begins an escape. Returns -1
+     * if there is none, or if the platform has no faster way to {@link #decode} the string than {@link JsonReader}.
+     */
+    static int stringEnd(String text, int from) {
+        return -1;
+    }
+
+    /** Returns the value of a string with its quotes, or null if it is invalid or is left to {@link JsonReader}. */
+    static @Nullable String decode(String quoted) {
+        return null;
     }
 
     /** Returns the escape sequence of a quote, a backslash, a control character or a lone surrogate. */

@@ -333,7 +333,21 @@ public final class JsonReader {
         return true;
     }
 
+    /* Reads the rest of a string from its first escape, or returns null if the platform leaves that to this class. */
+    private @Nullable String decoded(int start) {
+        int end = JsonEscapes.stringEnd(text, offset);
+        String value = end < 0 ? null : JsonEscapes.decode(text.substring(start - 1, end + 1));
+        if (value != null) {
+            offset = end + 1;
+        }
+        return value;
+    }
+
     private String escapedString(int start) throws ProtocolException {
+        String decoded = decoded(start);
+        if (decoded != null) {
+            return decoded;
+        }
         StringBuilder builder = unescaped;
         if (builder == null) {
             // Has room for the text before the first escape, which is often the line break at the end.
@@ -352,7 +366,10 @@ public final class JsonReader {
     }
 
     private void skipString() throws ProtocolException {
-        offset++;
+        int start = ++offset;
+        if (!skipPlain() && decoded(start) != null) {
+            return;
+        }
         while (!skipPlain()) {
             offset++;
             escape();

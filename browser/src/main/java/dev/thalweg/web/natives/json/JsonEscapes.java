@@ -1,5 +1,6 @@
 package dev.thalweg.web.natives.json;
 
+import org.jspecify.annotations.Nullable;
 import org.teavm.interop.PlatformMarker;
 import org.teavm.jso.JSBody;
 
@@ -36,6 +37,28 @@ final class JsonEscapes {
             special.lastIndex = from;
             return special.test(text) ? special.lastIndex - 1 : text.length;""")
     private static native int search(String text, int from);
+
+    /** Returns the index of the quote that ends a string, given the index of an escape in it, or -1. */
+    static int stringEnd(String text, int from) {
+        return isWebAssembly() ? -1 : unescapedQuote(text, from);
+    }
+
+    @JSBody(params = {"text", "from"}, script = """
+            for (var at = from; at < text.length; at++) {
+              var unit = text.charCodeAt(at);
+              if (unit === 34) return at;
+              if (unit === 92) at++;
+            }
+            return -1;""")
+    private static native int unescapedQuote(String text, int from);
+
+    /** Returns the value of a string with its quotes, or null if it is invalid. */
+    static @Nullable String decode(String quoted) {
+        return isWebAssembly() ? null : parse(quoted);
+    }
+
+    @JSBody(params = "quoted", script = "try { return JSON.parse(quoted); } catch (e) { return null; }")
+    private static native @Nullable String parse(String quoted);
 
     /** Returns the escape sequence of a quote, a backslash, a control character or an unpaired surrogate. */
     static String of(char unit) {

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 public class HashMap<K, V> extends AbstractMap<K, V> {
     /*
      * Entries are in a hash table with chaining, and in a circular, doubly linked list in insertion order. The sentinel
-     * `ends` is not part of the map: its successor is the first entry, its predecessor the last.
+     * `ends` is not part of the map: its successor is the first entry, its predecessor the last. Many maps stay
+     * empty, so the table is null until the first entry.
      */
-    private Entry<K, V>[] table = table(8);
+    private Entry<K, V>[] table;
     private final Entry<K, V> ends = new Entry<>(null, null);
     private int size;
 
@@ -60,7 +61,7 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
     }
 
     private @Nullable Entry<K, V> find(@Nullable Object key) {
-        Entry<K, V> entry = table[slot(key)];
+        Entry<K, V> entry = size == 0 ? null : table[slot(key)];
         while (entry != null && !Objects.equals(entry.getKey(), key)) {
             entry = entry.nextInSlot;
         }
@@ -94,6 +95,9 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
         Entry<K, V> entry = find(key);
         if (entry != null) {
             return entry.setValue(value);
+        }
+        if (table == null) {
+            table = table(8);
         }
         if (size++ == table.length) {
             table = table(2 * table.length);
@@ -134,7 +138,7 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
 
     @Override
     public void clear() {
-        table = table(8);
+        table = null;
         size = 0;
         ends.before = ends;
         ends.after = ends;
