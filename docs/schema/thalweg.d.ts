@@ -990,6 +990,16 @@ export interface GitCommit {
   };
   /** On request: all trees and the small blobs. */
   contents?: GitTree;
+  /** On request: a smaller form of contents. */
+  packed?: {
+    /** The names and blobs. */
+    text: string;
+    /** The entries. */
+    codes: number[];
+    /** The ids of the blobs that are not included. */
+    missing: string[];
+    checksum: number;
+  };
   /** With contents: the next messages. */
   messages?: SequencedMessage[];
   /** With contents: whether there are no further messages. */

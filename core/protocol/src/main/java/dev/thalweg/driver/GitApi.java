@@ -5,6 +5,7 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.driver.RestClient.Authorization;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
@@ -14,6 +15,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.PackedSummary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,10 +34,11 @@ final class GitApi {
     /**
      * What Thalweg's service adds to a commit on request.
      *
+     * @param packed   replaces the listing, which is then empty, or is null
      * @param messages the first messages after the summary
      * @param complete whether there were no further ones
      */
-    record Contents(Listing listing, List<SequencedMessage> messages, boolean complete) {}
+    record Contents(Listing listing, @Nullable PackedSummary packed, List<SequencedMessage> messages, boolean complete) {}
 
     /**
      * An entry of a tree.
@@ -145,15 +148,20 @@ final class GitApi {
         }
         JsonObject.Builder members = JsonObject.builder();
         Listing listing = null;
+        PackedSummary packed = null;
         List<SequencedMessage> messages = List.of();
         body.beginObject();
         for (String name = body.nextName(); name != null; name = body.nextName()) {
             if (name.equals("contents")) {
                 listing = listing(body);
+            } else if (name.equals("packed")) {
+                listing = new Listing(List.of(), Map.of());
+                packed = PackedSummary.read(body);
             } else if (name.equals("messages")) {
-                messages = SocketIoDocumentService.messages(body, -1, Integer.MAX_VALUE);
+                messages = SocketIoDocumentService.messages(packed == null ? body : copyOfNext(body), -1,
+                        Integer.MAX_VALUE);
             } else {
-                members.put(name, body.value());
+                members.put(name, copyOfNext(body).value());
             }
         }
         while (body.nextElement()) {
@@ -161,7 +169,14 @@ final class GitApi {
         }
         JsonObject commit = members.build();
         return new Commit(commit.string("sha"), commit.object("commit").object("tree").string("sha"),
-                listing == null ? null : new Contents(listing, messages, commit.optionalBool("complete", false)));
+                listing == null ? null
+                        : new Contents(listing, packed, messages, commit.optionalBool("complete", false)));
+    }
+
+    /* In JavaScript, a part of a string keeps all of it in memory, and a response can have a whole document. */
+    private static JsonReader copyOfNext(JsonReader body) throws ProtocolException {
+        return new JsonReader(new String(body.raw().text().toCharArray()),
+                new JsonLimits(JsonLimits.DEFAULT.maxDepth(), Integer.MAX_VALUE));
     }
 
     private static Listing listing(JsonReader body) throws ProtocolException {

@@ -94,7 +94,7 @@ final class SocketIoDocumentService implements DocumentService {
     }
 
     private void load(String version, String query, Outcome<@Nullable Loaded> outcome) {
-        git.latestCommit(version, "&contents=1" + query, Outcome.then(outcome, commit -> {
+        git.latestCommit(version, "&contents=1&packed=1" + query, Outcome.then(outcome, commit -> {
             GitApi.Contents contents = commit == null ? null : commit.contents();
             thalweg = contents != null;
             SummaryReader.read(git, options.concurrentRequests(), commit,

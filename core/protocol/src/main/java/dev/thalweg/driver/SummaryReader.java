@@ -2,10 +2,12 @@ package dev.thalweg.driver;
 
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.PackedSummary;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +28,7 @@ final class SummaryReader {
     private final Outcome<@Nullable StoredSummary> outcome;
     private final Map<String, SummaryNode.Blob> leaves = new HashMap<>();
     private List<GitApi.Entry> entries = List.of();
+    private @Nullable PackedSummary packed;
     private int missing;
     private boolean over;
 
@@ -55,6 +58,7 @@ final class SummaryReader {
         if (contents == null) {
             git.tree(commit.tree(), true, Outcome.then(outcome, reader::fetch));
         } else {
+            reader.packed = contents.packed();
             reader.fetch(contents.listing());
         }
     }
@@ -66,6 +70,9 @@ final class SummaryReader {
             if (!entry.folder() && !SummaryNode.Attachment.standsAt(entry.path())) {
                 ids.add(entry.id());
             }
+        }
+        if (packed != null) {
+            ids.addAll(packed.missing());
         }
         missing = ids.size();
         if (missing == 0) {
@@ -128,6 +135,10 @@ final class SummaryReader {
 
     private void finish() {
         over = true;
+        if (packed != null) {
+            unpack(packed);
+            return;
+        }
         Folder root = new Folder();
         for (GitApi.Entry entry : entries) {
             if (!root.add(entry, leaves.get(entry.id()))) {
@@ -137,6 +148,17 @@ final class SummaryReader {
             }
         }
         outcome.succeeded(new StoredSummary(commit.id(), root.tree()));
+    }
+
+    private void unpack(PackedSummary summary) {
+        SummaryNode.Tree tree;
+        try {
+            tree = summary.unpack(leaves);
+        } catch (ProtocolException e) {
+            outcome.failed(Failure.temporary(0, "summary " + commit.id() + " is damaged: " + e.getMessage()));
+            return;
+        }
+        outcome.succeeded(new StoredSummary(commit.id(), tree));
     }
 
     /** A tree that is being built. */

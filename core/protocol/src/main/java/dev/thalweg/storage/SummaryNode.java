@@ -2,6 +2,7 @@ package dev.thalweg.storage;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.internal.SmallFolder;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,8 @@ public sealed interface SummaryNode {
         public static final Tree EMPTY = new Tree(Map.of());
 
         public Tree {
-            entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+            entries = entries instanceof SmallFolder ? entries
+                    : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
         }
 
         /** Returns the entry with this name, or null. */

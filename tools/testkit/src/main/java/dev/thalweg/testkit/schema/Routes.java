@@ -135,7 +135,8 @@ public final class Routes {
         add("GET", "/commits", "Returns versions of the document, the latest first.",
                 Map.of("sha", "The document, or the id of a commit.", "count", "The largest number, at most 100.",
                         "contents", "1 for a single version with its tree and the messages after it.", "last",
-                        "With contents: the sequence number of the last message that is wanted."),
+                        "With contents: the sequence number of the last message that is wanted.", "packed",
+                        "With contents: 1 for the member packed instead of contents."),
                 null,
                 200, ref("GitCommit").list());
         get("/git/commits/{sha}", "Returns a version.", "GitCommit");

@@ -29,6 +29,7 @@ import dev.thalweg.storage.ObjectInfo;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SmallBlobs;
 import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.storage.internal.SummaryPacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -164,7 +165,7 @@ final class GitRoutes {
         }
         if ("1".equals(call.request().query().get("contents")) && documents.limits().permits(key, scopes, id)
                 && objects.objects().get(id) instanceof GitCommit commit) {
-            return withContents(key, id, commit,
+            return withContents(key, id, commit, "1".equals(call.request().query().get("packed")),
                     Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1));
         }
         List<JsonValue> versions = new ArrayList<>();
@@ -184,10 +185,10 @@ final class GitRoutes {
     }
 
     /* Returns a commit with all that a client needs to open the document: its tree and the messages after it. */
-    private RestResponse withContents(DocumentKey key, String id, GitCommit commit, int end)
+    private RestResponse withContents(DocumentKey key, String id, GitCommit commit, boolean packs, int end)
             throws ProtocolException, StoreException {
-        Openings.Beginning beginning = openings.of(key, id, "contents", id.equals(store.ref(key, key.documentId())),
-                objects -> beginning(objects, id, commit));
+        Openings.Beginning beginning = openings.of(key, id, packs ? "packed" : "contents",
+                id.equals(store.ref(key, key.documentId())), objects -> beginning(objects, id, commit, packs));
         int last = beginning.sequenceNumber();
         // It is read first: messages that are stored meanwhile can only make the list longer.
         DocumentStore.Header header = store.header(key);
@@ -200,17 +201,21 @@ final class GitRoutes {
                 + (header != null && last >= Math.min(end, header.headSequenceNumber())) + "}]");
     }
 
-    private static Openings.Beginning beginning(SummaryStore objects, String id, GitCommit commit)
+    private static Openings.Beginning beginning(SummaryStore objects, String id, GitCommit commit, boolean packs)
             throws ProtocolException {
-        SmallBlobs along = new SmallBlobs();
-        List<SummaryStore.Listed> parts = objects.list(commit.tree(), true, along);
         JsonWriter json = new JsonWriter().beginArray().beginObject();
         JsonObject version = GitJson.commit(id, commit);
         for (String name : List.of("url", "sha", "commit", "parents")) {
             json.name(name).value(version.require(name));
         }
-        json.name("contents").value(GitJson.tree(commit.tree(), parts, along));
-        return new Openings.Beginning(null, json.toString(), SummaryRoutes.sequenceNumber(objects, parts));
+        JsonObject packed = packs ? SummaryPacker.pack(objects, commit.tree()) : null;
+        if (packed != null) {
+            json.name("packed").value(packed);
+        } else {
+            SmallBlobs along = new SmallBlobs();
+            json.name("contents").value(GitJson.tree(commit.tree(), objects.list(commit.tree(), true, along), along));
+        }
+        return new Openings.Beginning(null, json.toString(), SummaryRoutes.sequenceNumber(objects, commit.tree()));
     }
 
     private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {

@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitJson;
+import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
@@ -85,6 +86,14 @@ final class SummaryRoutes {
             }
         }
         return 0;
+    }
+
+    /** Returns the same for a tree that has not been listed. */
+    static int sequenceNumber(SummaryStore objects, String tree) throws ProtocolException {
+        GitTree.Entry folder = objects.tree(tree).entry(ProtocolState.FOLDER);
+        return folder == null || !folder.folder() ? 0
+                : sequenceNumber(objects, objects.list(folder.id(), false).stream().map(part -> new SummaryStore.Listed(
+                        ProtocolState.FOLDER + "/" + part.path(), part.folder(), part.id(), part.size())).toList());
     }
 
     private static Set<String> included(List<SummaryStore.Listed> parts, long reserved) throws MemoryNeeded {
