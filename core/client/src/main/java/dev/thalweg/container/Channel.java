@@ -9,7 +9,9 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Coordinating;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonNull;
@@ -22,15 +24,20 @@ import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A channel of a data store. If this program knows the channel's type, it contains the DDS, otherwise the unread
- * summary tree, which is written to the next summary again.
+ * summary tree, which is written to the next summary again. A {@linkplain #loadLater deferred} DDS is loaded from that tree
+ * by the first call that needs it.
  */
-final class Channel implements ChannelHost, PendingOp.Owner {
+final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
     /** A restored operation that another client has sent in another form, and the batch that had it. */
     private record Sent(PendingOp.Edit edit, PendingBatch batch) {}
+
+    /** An operation that is about to be resubmitted, and its envelope. */
+    private record Prepared(JsonValue contents, String text) {}
 
     /** Whether it is the placeholder of an initial object that the document lacks, see {@link InitialObjects}. */
     boolean missing;
@@ -38,11 +45,14 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     private String dataStoreId;
     private final String id;
     private final ChannelAttributes attributes;
-    private final @Nullable SharedObject<?, ?> object;
+    private @Nullable SharedObject<?, ?> object;
+    /* The type of the DDS until that is loaded. */
+    private @Nullable LazyChannelType<?> deferred;
     private final SummaryNode.@Nullable Tree unread;
-    private String prefix;
-    private final @Nullable RepeatingKernel repeating;
+    private @Nullable String prefix;
+    private @Nullable RepeatingKernel repeating;
     private @Nullable ArrayDeque<Sent> sent;
+    private @Nullable ArrayDeque<Prepared> prepared;
     private @Nullable ProtocolException quarantine;
     private boolean withStore;
     private int attachedAt;
@@ -66,13 +76,39 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         this.dataStoreId = dataStoreId;
         this.id = id;
         this.attributes = attributes;
-        this.object = object;
         this.unread = unread;
         this.attachedAt = attachedAt;
         this.changedAt = attachedAt;
         this.remoteAt = attachedAt;
-        this.prefix = "{\"type\":\"component\",\"contents\":{\"address\":" + quoted(dataStoreId)
-                + ",\"contents\":{\"content\":{\"address\":" + quoted(id) + ",\"contents\":";
+        bind(object);
+    }
+
+    /** Makes a channel without a DDS load one from its tree when that is first needed. */
+    void loadLater(LazyChannelType<?> type) {
+        deferred = type;
+    }
+
+    /** Returns whether the DDS has yet to be loaded. Nothing has used or changed it then. */
+    boolean isDeferred() {
+        return deferred != null;
+    }
+
+    /* A quarantine causes no event, because the summary was unreadable before there were listeners. */
+    private void load() {
+        LazyChannelType<?> type = deferred;
+        if (type != null && unread != null) {
+            try {
+                bind(container.stores.load(type, id, unread));
+            } catch (ProtocolException e) {
+                quarantine = e;
+            }
+            deferred = null;
+            container.stores.loaded(this);
+        }
+    }
+
+    private void bind(@Nullable SharedObject<?, ?> structure) {
+        object = structure;
         if (object != null) {
             object.driver().bind(this);
         }
@@ -86,7 +122,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     void takePlaceOf(Channel added) {
         missing = false;
         dataStoreId = added.dataStoreId;
-        prefix = added.prefix;
+        prefix = null;
         attachedAt(added.attachedAt);
         remoteAt = added.remoteAt;
     }
@@ -110,6 +146,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
 
     @Nullable
     SharedObject<?, ?> object() {
+        load();
         return object;
     }
 
@@ -120,11 +157,13 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     /** Returns why the channel is quarantined, or null if it is not. */
     @Nullable
     String quarantine() {
+        load();
         return quarantine == null ? null : quarantine.getMessage();
     }
 
     /** Returns whether the channel is quarantined because of data that no correct program writes. */
     boolean damaged() {
+        load();
         return quarantine != null && quarantine.fault() == Fault.MALFORMED;
     }
 
@@ -168,6 +207,7 @@ final class Channel implements ChannelHost, PendingOp.Owner {
 
     /** Applies another client's operation. */
     void process(JsonValue contents, OperationContext context) {
+        load();
         changedAt = context.sequenceNumber();
         remoteAt = changedAt;
         Sent own = sent == null ? null : sent.pollFirst();
@@ -209,6 +249,29 @@ final class Channel implements ChannelHost, PendingOp.Owner {
             apply(JsonNull.NULL, context, edit.operation());
             pending += mustRepeat(edit) ? 1 : 0;
         }
+    }
+
+    /** Encodes pending operations for their resubmission until none is left, or returns false when {@code more} does. */
+    boolean prepareResubmission(BooleanSupplier more) {
+        if (repeating == null || pending == 0 || quarantine != null) {
+            return true;
+        }
+        ArrayDeque<Prepared> texts = prepared == null ? new ArrayDeque<>() : prepared;
+        prepared = texts;
+        try {
+            return repeating.prepareResubmission(contents -> {
+                texts.add(new Prepared(contents, envelope(contents)));
+                return more.getAsBoolean();
+            });
+        } catch (RuntimeException e) {
+            // The resubmission fails in the same way, and reports it.
+            return true;
+        }
+    }
+
+    /** Frees what {@link #prepareResubmission} has kept and the resubmission has not used. */
+    void forgetPrepared() {
+        prepared = null;
     }
 
     /** Resubmits a pending operation. Operations of a quarantined channel are dropped. */
@@ -368,6 +431,11 @@ final class Channel implements ChannelHost, PendingOp.Owner {
     }
 
     @Override
+    public void afterMessages(Runnable work) {
+        container.deltas.runs.postpone(() -> notifyObject(known -> work.run()));
+    }
+
+    @Override
     public void changed() {
         changedAt = container.sequenceNumber();
     }
@@ -429,6 +497,13 @@ final class Channel implements ChannelHost, PendingOp.Owner {
         if (contents == checked) {
             checked = null;
             return checkedText;
+        }
+        if (prepared != null && !prepared.isEmpty() && prepared.getFirst().contents() == contents) {
+            return prepared.removeFirst().text();
+        }
+        if (prefix == null) {
+            prefix = "{\"type\":\"component\",\"contents\":{\"address\":" + quoted(dataStoreId)
+                    + ",\"contents\":{\"content\":{\"address\":" + quoted(id) + ",\"contents\":";
         }
         return prefix + contents.toJson() + "},\"type\":\"op\"}}}";
     }

@@ -419,6 +419,7 @@ final class Connection {
         /* Whether a client with write access opened it as read-only. */
         private final boolean idle;
         private final List<Runnable> signals = new ArrayList<>();
+        private final ResubmissionWork resubmission = new ResubmissionWork(container, () -> attempt == this);
         private @Nullable DeltaConnection delta;
         private @Nullable String clientId;
         private double connectedAt;
@@ -517,7 +518,8 @@ final class Connection {
                 awaitLeave();
             } else if (writes && deferrals.withdrawIfDue()) {
                 advanced();
-            } else if (!writes || readOnly || container.store == null || container.store.prepare()) {
+            } else if (!writes || readOnly
+                    || (container.store == null || container.store.prepare()) && resubmission.isDone()) {
                 ready();
             }
         }
@@ -532,6 +534,7 @@ final class Connection {
             // Resubmit before listeners are notified, because they may submit edits.
             if (resubmits) {
                 container.inbound.resubmit();
+                resubmission.end();
             }
             if (attempt == this) {
                 container.events.tell(new ContainerEvent.ConnectionChanged(state, clientId, "caught up"));

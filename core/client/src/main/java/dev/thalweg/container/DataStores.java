@@ -8,6 +8,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.Listeners;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.json.JsonArray;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The data stores of a document, by id and alias. Dispatches operations to their channels. */
 final class DataStores implements PendingOp.Owner {
+    private static final ChannelAttributes NO_ATTRIBUTES = new ChannelAttributes("", "", "");
+
+    /** Whether the channels that are added now may be loaded when they are first used. */
+    boolean lazy;
     private final Container container;
     /* A unique id for this replica; see `ChannelType.create`. */
     private final String replica;
@@ -36,6 +41,10 @@ final class DataStores implements PendingOp.Owner {
     private final Map<SharedObject<?, ?>, Channel> byObject = new HashMap<>();
     private final Listeners<SharedObject<?, ?>> observers = new Listeners<>();
     private @Nullable String connectedAs;
+    private @Nullable String closedBecause;
+    /* The attributes that were read last, and their text. Most channels of a large document have the same. */
+    private ChannelAttributes lastAttributes = NO_ATTRIBUTES;
+    private @Nullable String lastAttributesText;
 
     DataStores(Container container) {
         this.container = container;
@@ -59,6 +68,13 @@ final class DataStores implements PendingOp.Owner {
 
     void add(DataStore store, Channel channel) {
         store.add(channel);
+        if (!channel.isDeferred()) {
+            loaded(channel);
+        }
+    }
+
+    /** Called when a channel has its DDS, if it gets one. */
+    void loaded(Channel channel) {
         SharedObject<?, ?> object = channel.object();
         if (object != null) {
             byObject.put(object, channel);
@@ -70,6 +86,9 @@ final class DataStores implements PendingOp.Owner {
         }
         if (connectedAs != null) {
             channel.connectionChanged(true, connectedAs);
+        }
+        if (closedBecause != null) {
+            channel.close(closedBecause);
         }
     }
 
@@ -326,6 +345,7 @@ final class DataStores implements PendingOp.Owner {
 
     /** Closes all channels. */
     void close(String reason) {
+        closedBecause = reason;
         for (Channel channel : channels()) {
             channel.close(reason);
         }
@@ -349,6 +369,9 @@ final class DataStores implements PendingOp.Owner {
     @Nullable
     String prepareSummary(int previous) {
         for (Channel channel : channels()) {
+            if (channel.isDeferred()) {
+                continue;
+            }
             SharedObject<?, ?> object = channel.object();
             PositionalKernel kernel = channel.quarantine() == null ? ChannelDriver.positional(object) : null;
             if (kernel != null && kernel.forgetEdits(container.minimumSequenceNumber())) {
@@ -389,15 +412,17 @@ final class DataStores implements PendingOp.Owner {
 
     /* An unreadable channel is added as well, and quarantined, so that operations can refer to it. */
     private Channel load(DataStore store, String id, SummaryNode.Tree tree, int sequenceNumber) {
-        ChannelAttributes attributes = new ChannelAttributes("", "", "");
+        ChannelAttributes attributes = NO_ATTRIBUTES;
         SharedObject<?, ?> object = null;
+        LazyChannelType<?> deferred = null;
         ProtocolException unreadable = null;
         try {
-            String text = tree.requireText(".attributes", "channel /" + store.id() + "/" + id);
-            attributes = ChannelAttributes.read(JsonCasts.object(JsonValue.parse(text), ".attributes"));
+            attributes = attributes(store, id, tree);
             ChannelType<?> type = container.types.find(attributes.type());
-            if (type != null) {
-                object = type.load(id, replica, tree, ids);
+            if (lazy && type instanceof LazyChannelType<?> waiting && waiting.canWait(tree)) {
+                deferred = waiting;
+            } else if (type != null) {
+                object = load(type, id, tree);
             }
         } catch (ProtocolException e) {
             unreadable = e;
@@ -406,10 +431,28 @@ final class DataStores implements PendingOp.Owner {
             }
         }
         Channel channel = new Channel(container, store.id(), id, attributes, object, tree, sequenceNumber);
+        if (deferred != null) {
+            channel.loadLater(deferred);
+        }
         add(store, channel);
         if (unreadable != null) {
             channel.quarantine(sequenceNumber, unreadable);
         }
         return channel;
+    }
+
+    /** Loads the DDS of a channel. */
+    SharedObject<?, ?> load(ChannelType<?> type, String id, SummaryNode.Tree tree) throws ProtocolException {
+        return type.load(id, replica, tree, ids);
+    }
+
+    private ChannelAttributes attributes(DataStore store, String id, SummaryNode.Tree tree) throws ProtocolException {
+        String text = tree.text(".attributes");
+        if (text == null || !text.equals(lastAttributesText)) {
+            text = tree.requireText(".attributes", "channel /" + store.id() + "/" + id);
+            lastAttributes = ChannelAttributes.read(JsonCasts.object(JsonValue.parse(text), ".attributes"));
+            lastAttributesText = text;
+        }
+        return lastAttributes;
     }
 }

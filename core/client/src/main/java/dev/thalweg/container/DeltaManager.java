@@ -36,6 +36,11 @@ final class DeltaManager {
         /** Called for each message, in order. */
         void process(SequencedMessage message);
 
+        /** Returns whether processing may continue in a later task if it takes long. */
+        default boolean interruptible() {
+            return false;
+        }
+
         /** Called when all recorded messages have been processed. */
         void caughtUp();
 
@@ -52,6 +57,7 @@ final class DeltaManager {
      */
     private static final int MAX_GAPS = 4;
 
+    final MessageRuns runs;
     private final Timers timers;
     private final History history;
     private final Handler handler;
@@ -87,6 +93,7 @@ final class DeltaManager {
     private @Nullable Subscription retry;
 
     DeltaManager(Timers timers, Ids ids, ContainerOptions options, History history, Handler handler) {
+        runs = new MessageRuns(timers);
         this.timers = timers;
         this.history = history;
         this.handler = handler;
@@ -123,6 +130,10 @@ final class DeltaManager {
 
     /** Processes received messages, or buffers them if earlier ones are missing. */
     void receive(List<SequencedMessage> messages) {
+        runs.run(() -> processOrBuffer(messages));
+    }
+
+    private void processOrBuffer(List<SequencedMessage> messages) {
         int disconnectsBefore = disconnects;
         for (SequencedMessage message : messages) {
             if (disconnectsBefore != disconnects) {
@@ -260,9 +271,12 @@ final class DeltaManager {
     }
 
     private void drain() {
-        if (processing) {
-            return;
+        if (!processing && !early.isEmpty()) {
+            runs.run(this::processEarly);
         }
+    }
+
+    private void processEarly() {
         while (ready() && !early.isEmpty()) {
             SequencedMessage next = early.get(last + 1);
             if (next == null) {
@@ -276,6 +290,9 @@ final class DeltaManager {
             }
             early.remove(last + 1);
             process(next);
+            if (early.containsKey(last + 1) && handler.interruptible() && runs.interrupt(this::release)) {
+                hold();
+            }
         }
         if (ready() && !early.isEmpty()) {
             fetch();
@@ -314,7 +331,7 @@ final class DeltaManager {
         }
         SequencedMessage own = history.last();
         if (checking && own == null) {
-            readSummary(false);
+            compareSummary(record);
             return;
         }
         fetching = true;
@@ -418,6 +435,27 @@ final class DeltaManager {
         } else {
             retryIn(backoff.next());
         }
+    }
+
+    /* The id of the latest summary usually proves the history, which saves reading the whole document again. */
+    private void compareSummary(DocumentService record) {
+        fetching = true;
+        int disconnectsBefore = disconnects;
+        history.isLatest(record, same -> {
+            if (disconnectsBefore != disconnects || stopped) {
+                return;
+            }
+            fetching = false;
+            if (same) {
+                compared(true);
+                drain();
+                if (catchingUp) {
+                    fetch();
+                }
+            } else {
+                readSummary(false);
+            }
+        });
     }
 
     /*

@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -9,6 +11,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.internal.CompressedSummary;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +101,26 @@ final class History {
                 outcome.failed(Failure.permanent(422, "the latest summary cannot be read: " + e.getMessage()));
             }
         }));
+    }
+
+    /** Finds out whether the latest summary is the one that the container began with; false if that is unknown. */
+    void isLatest(DocumentService service, Listener<Boolean> result) {
+        SummaryBase began = base;
+        if (began == null || began.handle().isEmpty()) {
+            result.on(false);
+            return;
+        }
+        service.versions(1, new Outcome<>() {
+            @Override
+            public void succeeded(List<SummaryVersion> latest) {
+                result.on(!latest.isEmpty() && latest.get(0).id().equals(began.handle()));
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                result.on(false);
+            }
+        });
     }
 
     /** Returns whether the latest summary proves that the service has the state with which the container began. */

@@ -81,6 +81,12 @@ final class Inbound implements DeltaManager.Handler {
         container.connection.advanced();
     }
 
+    /* Returning with pending edits is slow enough to freeze a page. */
+    @Override
+    public boolean interruptible() {
+        return container.connection.state() == ConnectionState.CATCHING_UP && container.submissions.count() > 0;
+    }
+
     @Override
     public void caughtUp() {
         container.connection.caughtUp();
@@ -97,6 +103,8 @@ final class Inbound implements DeltaManager.Handler {
      */
     void resubmit() {
         withDelayedTasks(container.submissions::resubmit);
+        // Listeners learn of the missed edits before they learn that the container is connected.
+        container.deltas.runs.runPostponed();
     }
 
     /** Runs work during which {@link #afterMessage} delays tasks. */

@@ -133,6 +133,17 @@ final class Loader {
     /** Returns a container with the state of a summary, which has not begun to process messages. */
     static Container read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
             throws ProtocolException {
+        return read(services, schema, stored, false);
+    }
+
+    /** Like {@link #read}, but most structures behind handles are loaded when they are first used. */
+    static Container readLazily(ContainerServices services, ContainerSchema schema, StoredSummary stored)
+            throws ProtocolException {
+        return read(services, schema, stored, true);
+    }
+
+    private static Container read(ContainerServices services, ContainerSchema schema, StoredSummary stored,
+            boolean lazy) throws ProtocolException {
         Container container = new Container(services, schema);
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
@@ -143,11 +154,13 @@ final class Loader {
         if (channels == null) {
             throw new ProtocolException("the summary has no " + DocumentFormat.CHANNELS);
         }
+        container.stores.lazy = lazy;
         for (Map.Entry<String, SummaryNode> store : channels.entries().entrySet()) {
             if (store.getValue() instanceof SummaryNode.Tree folder) {
                 container.stores.load(store.getKey(), folder, protocol.sequenceNumber());
             }
         }
+        container.stores.lazy = false;
         aliases(container, tree.text(DocumentFormat.ALIASES));
         initialObjects(container);
         return container;
@@ -155,7 +168,7 @@ final class Loader {
 
     private void fill(DocumentService service, Loaded loaded) throws ProtocolException {
         StoredSummary stored = loaded.summary();
-        Container container = read(services, schema, stored);
+        Container container = readLazily(services, schema, stored);
         List<SequencedMessage> messages = new ArrayList<>(SummaryBase.logTail(stored));
         messages.addAll(loaded.messages());
         container.deltas.complete(loaded.complete());

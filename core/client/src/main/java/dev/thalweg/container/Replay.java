@@ -92,7 +92,7 @@ final class Replay {
         if (base == null) {
             throw new ProtocolException("there is no summary");
         }
-        Container container = Loader.read(services, schema, base);
+        Container container = Loader.readLazily(services, schema, base);
         StoredBatches batches = new StoredBatches(container);
         container.submissions.returns.keeper = new StoredReturns(batches, copy);
         container.begin(services.service().open(documentId), SummaryBase.of(base),

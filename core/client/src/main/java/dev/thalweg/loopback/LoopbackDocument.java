@@ -44,7 +44,7 @@ final class LoopbackDocument {
     private final SummaryStore store;
     private final Map<String, LoopbackConnection> connections = new LinkedHashMap<>();
     private final List<SequencedMessage> log = new ArrayList<>();
-    private final List<SummaryVersion> versions = new ArrayList<>();
+    final List<SummaryVersion> versions = new ArrayList<>();
     private Scribe scribe;
     private Sequencer sequencer;
     private @Nullable Subscription noopTimer;

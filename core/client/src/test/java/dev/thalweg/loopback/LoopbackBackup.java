@@ -1,5 +1,6 @@
 package dev.thalweg.loopback;
 
+import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.List;
 
@@ -26,6 +27,13 @@ public record LoopbackBackup(List<SequencedMessage> log, String summary) {
         stored.clear();
         stored.addAll(log);
         service.store.objects().setRef(documentId, summary);
+        List<SummaryVersion> versions = LoopbackService.require(service.document(documentId)).versions;
+        while (!versions.isEmpty() && !versions.getLast().id().equals(summary)) {
+            versions.removeLast();
+        }
+        if (versions.isEmpty()) {
+            versions.add(new SummaryVersion(summary, null, 0));
+        }
         service.restart();
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.dds.cell;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedCell extends SharedObject<CellOperation, CellEvent> {
     /** The channel type. */
-    public static final ChannelType<SharedCell> TYPE = ChannelType.of("https://graph.microsoft.com/types/cell", "0.1",
+    public static final ChannelType<SharedCell> TYPE = new LazyChannelType<>(ChannelType.of(
+            "https://graph.microsoft.com/types/cell", "0.1",
             (id, replica) -> new SharedCell(id, new CellKernel(null)),
-            (id, replica, summary) -> new SharedCell(id, new CellKernel(CellSummary.read(summary))));
+            (id, replica, summary) -> new SharedCell(id, new CellKernel(CellSummary.read(summary)))));
 
     private final CellKernel kernel;
 

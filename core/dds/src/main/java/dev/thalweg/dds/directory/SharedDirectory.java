@@ -2,6 +2,7 @@ package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.json.JsonValue;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -17,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedDirectory extends SharedObject<DirectoryOperation, DirectoryEvent> implements Directory {
     /** The channel type. */
-    public static final ChannelType<SharedDirectory> TYPE = ChannelType.of(
+    public static final ChannelType<SharedDirectory> TYPE = new LazyChannelType<>(ChannelType.of(
             "https://graph.microsoft.com/types/directory", "0.1",
             (id, replica) -> new SharedDirectory(id, new DirectoryKernel()),
-            (id, replica, summary) -> new SharedDirectory(id, DirectorySummary.read(summary)));
+            (id, replica, summary) -> new SharedDirectory(id, DirectorySummary.read(summary))));
 
     private final DirectoryKernel kernel;
     private final SubDirectory root;

@@ -2,6 +2,7 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonValue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,4 +30,13 @@ public interface RepeatingKernel extends PositionalKernel {
      * oldest pending one.
      */
     void sentAs(ChannelOperation operation, JsonValue contents);
+
+    /**
+     * Does a part of the work of resubmitting the pending operations, without any visible effect. The work is lost if a
+     * message is processed before they are resubmitted.
+     *
+     * @param more receives each operation that will be resubmitted, and returns whether to continue now
+     * @return false if {@code more} has, so that this method should be called again
+     */
+    boolean prepareResubmission(Predicate<JsonValue> more);
 }

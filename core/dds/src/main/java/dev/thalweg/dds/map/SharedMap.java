@@ -2,6 +2,7 @@ package dev.thalweg.dds.map;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedMap extends SharedObject<MapOperation, MapEvent> {
     /** The channel type. */
-    public static final ChannelType<SharedMap> TYPE = ChannelType.of("https://graph.microsoft.com/types/map", "0.2",
+    public static final ChannelType<SharedMap> TYPE = new LazyChannelType<>(ChannelType.of(
+            "https://graph.microsoft.com/types/map", "0.2",
             (id, replica) -> new SharedMap(id, new MapKernel(Map.of())),
-            (id, replica, summary) -> new SharedMap(id, new MapKernel(MapSummary.read(summary))));
+            (id, replica, summary) -> new SharedMap(id, new MapKernel(MapSummary.read(summary)))));
 
     private final MapKernel kernel;
 

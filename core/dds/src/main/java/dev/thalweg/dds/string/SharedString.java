@@ -3,6 +3,7 @@ package dev.thalweg.dds.string;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.sequence.internal.Anchor;
 import dev.thalweg.dds.sequence.internal.Positions;
@@ -60,9 +61,10 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      */
     public static ChannelType<SharedString> typeWith(WriteOption... options) {
         List<WriteOption> enabled = List.of(options);
-        return ChannelType.of("https://graph.microsoft.com/types/mergeTree", "0.1",
+        return new LazyChannelType<>(ChannelType.of("https://graph.microsoft.com/types/mergeTree", "0.1",
                 (id, replica) -> new SharedString(id, replica, new StringKernel(), enabled),
-                (id, replica, summary) -> new SharedString(id, replica, StringSummary.read(summary), enabled));
+                (id, replica, summary) -> new SharedString(id, replica, StringSummary.read(summary), enabled)),
+                StringSummary::hasNoEdits);
     }
 
     @Override

@@ -116,6 +116,14 @@ final class StringSummary {
         return collections.build();
     }
 
+    /** Returns true if it is evident without parsing that a summary has no edits in its window. */
+    static boolean hasNoEdits(SummaryNode.Tree summary) {
+        SummaryNode.Tree content = summary.tree(CONTENT);
+        String header = content == null || content.get(OPERATIONS) != null ? null : content.text(HEADER);
+        // Both Fluid and this class begin the default format like this.
+        return header != null && header.startsWith("{\"chunkStartSegmentIndex\"");
+    }
+
     /**
      * Loads a summary of either format.
      *

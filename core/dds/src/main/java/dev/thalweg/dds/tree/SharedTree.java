@@ -148,6 +148,12 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return kernel.newIdentifier();
     }
 
+    /** {@inheritDoc} Notifies listeners of the messages that were applied before. */
+    @Override
+    protected void closed(String reason) {
+        events.afterMessages();
+    }
+
     TreeNode wrap(Node node) {
         TreeNode wrapper = node.wrapper;
         if (wrapper == null) {

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * A change of a tree. Listeners are notified after an edit, after the outermost transaction, and after a whole message
- * of another client. They may edit the tree.
+ * of another client. If many edits are concurrent, as after a time offline, they are notified once for the messages that
+ * arrive together. They may edit the tree.
  */
 public sealed interface TreeEvent extends ChannelEvent {
     /**

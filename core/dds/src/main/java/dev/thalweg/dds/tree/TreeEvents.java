@@ -1,5 +1,7 @@
 package dev.thalweg.dds.tree;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.platform.Subscription;
@@ -13,9 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Notifies the listeners of a tree and of its nodes. Changes are only recorded while there are listeners. */
 final class TreeEvents {
+    /** The maximum number of commits that are reverted or applied again to notify listeners after a single message. */
+    private static final int MAX_CONCURRENT = 32;
+
     private final SharedTree tree;
     private int nodeListeners;
     private boolean scheduled;
+    /* Whether the events of earlier messages wait for the last one that is processed together with them. */
+    private boolean postponed;
 
     TreeEvents(SharedTree tree) {
         this.tree = tree;
@@ -50,7 +57,8 @@ final class TreeEvents {
 
     /** Called before an edit. A listener of the container can make one before the events of a message are due. */
     void beforeEdit() {
-        if (scheduled) {
+        if (scheduled || postponed) {
+            postponed = false;
             tell(false, null);
         }
         watch();
@@ -68,6 +76,23 @@ final class TreeEvents {
 
     void afterMessage() {
         scheduled = false;
+        if (tree.kernel.concurrent() <= MAX_CONCURRENT || !(ChannelDriver.host(tree) instanceof PostponingHost host)) {
+            tellRemote();
+        } else if (!postponed) {
+            postponed = true;
+            host.afterMessages(this::afterMessages);
+        }
+    }
+
+    /** Tells the postponed events, if there are any. */
+    void afterMessages() {
+        if (postponed) {
+            postponed = false;
+            tellRemote();
+        }
+    }
+
+    private void tellRemote() {
         tree.kernel.tidy();
         tell(false, null);
     }

@@ -1,6 +1,5 @@
 package dev.thalweg.dds.tree.internal;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +28,11 @@ final class Cells {
             }
             return at;
         }
+    }
+
+    /** Receives a cell with the numbers of all cells and of filled cells before it. */
+    interface Visitor {
+        void visit(Cell cell, int position, int index);
     }
 
     private Block root = new Block(2);
@@ -101,19 +105,26 @@ final class Cells {
         }
     }
 
-    /** Returns the empty cells, in order. */
-    List<Cell> empty() {
-        List<Cell> empty = new ArrayList<>();
-        empty(root, empty);
-        return empty;
+    /** Visits the empty cells, in order. */
+    void forEachEmpty(Visitor visitor) {
+        forEachEmpty(root, 0, 0, visitor);
     }
 
-    private static void empty(Block block, List<Cell> into) {
+    private static void forEachEmpty(Block block, int firstPosition, int firstIndex, Visitor visitor) {
+        int position = firstPosition;
+        int index = firstIndex;
         for (int i = 0; block.filled < block.total && i < block.size; i++) {
             if (block.items[i] instanceof Block child) {
-                empty(child, into);
-            } else if (block.items[i] instanceof Cell cell && cell.node == null) {
-                into.add(cell);
+                forEachEmpty(child, position, index, visitor);
+                position += child.total;
+                index += child.filled;
+            } else if (block.items[i] instanceof Cell cell) {
+                if (cell.node == null) {
+                    visitor.visit(cell, position, index);
+                } else {
+                    index++;
+                }
+                position++;
             }
         }
     }

@@ -39,10 +39,14 @@ final class MarkWriter {
         /** Whether the change creates the cell, and whether it can be left out if nothing happens to it. */
         boolean created;
         boolean optional;
-        int position;
+        /** The numbers of all cells and of filled cells before it. */
+        final int position;
+        final int index;
 
-        Unit(Cell cell) {
+        Unit(Cell cell, int position, int index) {
             this.cell = cell;
+            this.position = position;
+            this.index = index;
         }
     }
 
@@ -59,8 +63,7 @@ final class MarkWriter {
     Unit unit(Cell cell) {
         Unit unit = byCell.get(cell);
         if (unit == null) {
-            unit = new Unit(cell);
-            unit.position = Cells.before(cell, false);
+            unit = new Unit(cell, Cells.before(cell, false), Cells.before(cell, true));
             byCell.put(cell, unit);
             units.add(unit);
         }
@@ -85,7 +88,7 @@ final class MarkWriter {
             if (unit.effect == NONE && unit.changed == null && (unit.optional || unit.cell.name == null)) {
                 continue;
             }
-            int index = Cells.before(unit.cell, true);
+            int index = unit.index;
             if (generic) {
                 marks.add(JsonArray.of(JsonValue.of(index), writer.node(Objects.requireNonNull(unit.changed))));
                 continue;
@@ -117,11 +120,12 @@ final class MarkWriter {
             }
         }
         if (oldest != Integer.MAX_VALUE) {
-            for (Cell cell : array.cells().empty()) {
-                if (cell.name != null && cell.name.revision.order >= oldest) {
-                    unit(cell);
+            int from = oldest;
+            array.cells().forEachEmpty((cell, position, index) -> {
+                if (cell.name != null && cell.name.revision.order >= from && !byCell.containsKey(cell)) {
+                    units.add(new Unit(cell, position, index));
                 }
-            }
+            });
         }
     }
 
@@ -138,6 +142,10 @@ final class MarkWriter {
     }
 
     private JsonValue mark(Unit unit, int count) {
+        if (unit.effect == NONE && unit.changed == null && unit.cell.name != null) {
+            // A resubmitted operation can have hundreds of these.
+            return JsonObject.of("count", JsonValue.of(count), "cellId", writer.name(unit.cell.name));
+        }
         JsonObject.Builder mark = JsonObject.builder().put("count", count);
         if (unit.effect != NONE) {
             mark.put("effect", effect(unit));

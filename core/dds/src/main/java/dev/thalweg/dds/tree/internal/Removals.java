@@ -2,6 +2,8 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,19 +22,83 @@ final class Removals implements DeletingKernel {
         this.timeline = timeline;
     }
 
+    /*
+     * This does not apply the pending commits. They can only fill a removed tree if one of them writes into a node that
+     * the tree has without them.
+     */
     @Override
     public boolean hasDeleted(int sequenceNumber) {
-        if (timeline.end() > timeline.start()) {
-            for (Change change : timeline.get(timeline.end() - 1).changes) {
-                for (Step step : change.steps) {
-                    // Setting a field removes its previous content.
-                    if (step.kind == Step.DETACH || step.kind == Step.SET || step.removedAs != null) {
-                        return true;
-                    }
+        if (timeline.end() == timeline.start()) {
+            return false;
+        }
+        Commit commit = timeline.get(timeline.end() - 1);
+        boolean removes = false;
+        for (Change change : commit.changes) {
+            for (Step step : change.steps) {
+                boolean inner = step.node != null && step.node.value() == null;
+                if (inner && step.target != null && !timeline.forest.inDocument(step.target.owner)) {
+                    // An earlier operation of the same message may have removed the target.
+                    return true;
                 }
+                // Setting a field removes its previous content.
+                removes |= step.kind == Step.SET && step.target instanceof Slot slot && !hasOnlyLeaves(slot)
+                        || inner && (step.kind == Step.DETACH || step.removedAs != null);
+            }
+        }
+        return removes && removesWrittenNode(commit);
+    }
+
+    private boolean hasOnlyLeaves(Slot slot) {
+        Forest forest = timeline.forest;
+        FieldSchema field = forest.fieldOf(slot.owner, slot.key);
+        if (field == null) {
+            return false;
+        }
+        for (String name : field.types()) {
+            NodeSchema type = forest.schemaOf(name);
+            if (type != null && !(type instanceof NodeSchema.LeafNode)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean removesWrittenNode(Commit commit) {
+        kernel.showTrunk();
+        List<Node> open = new ArrayList<>();
+        for (Name name : commit.revision.names()) {
+            if (name.tree != null) {
+                open.add(name.tree);
+            }
+        }
+        while (!open.isEmpty()) {
+            Node node = open.remove(open.size() - 1);
+            if (node.value() == null) {
+                if (written().contains(node)) {
+                    return true;
+                }
+                open.addAll(node.children());
             }
         }
         return false;
+    }
+
+    private Set<Node> written() {
+        Set<Node> written = timeline.written;
+        if (written == null) {
+            written = new HashSet<>();
+            for (Commit commit : timeline.pending) {
+                for (Change change : commit.changes) {
+                    for (Step step : change.steps) {
+                        if (step.target != null && step.node != null) {
+                            written.add(step.target.owner);
+                        }
+                    }
+                }
+            }
+            timeline.written = written;
+        }
+        return written;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.thalweg.dds.tree.internal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ final class Timeline {
     boolean fragilePending;
     /** Set when a pending commit is dropped. */
     boolean pendingDropped;
+    /** Includes the nodes into which pending commits put content, or null if they have to be found again. */
+    @Nullable
+    Set<Node> written;
     int minimum;
     /** The sequence number of the last commit that another client made. */
     int lastRemote;
@@ -71,6 +75,11 @@ final class Timeline {
             }
         }
         return low;
+    }
+
+    /** Returns about how many commits separate the current view from that of this client. */
+    int concurrent() {
+        return end() - applied + pending.size();
     }
 
     /** Shows the trunk before an index. */
@@ -171,6 +180,9 @@ final class Timeline {
     /** Adds the oldest pending commit to the trunk. */
     void acknowledge(int sequenceNumber) {
         add(pending.removeFirst(), sequenceNumber);
+        if (pending.isEmpty()) {
+            written = null;
+        }
         if (own) {
             scanned = end();
         }

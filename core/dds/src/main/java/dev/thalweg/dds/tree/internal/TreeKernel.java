@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,7 @@ public final class TreeKernel
     private final Repetition repetition;
     private final Contents contents;
     private final Duplicates duplicates;
+    private final EarlyEncoding early;
     private @Nullable Host host;
     private @Nullable Editor editor;
     private @Nullable StoredSchema watchedSchema;
@@ -128,6 +130,7 @@ public final class TreeKernel
         repetition = new Repetition(timeline);
         contents = new Contents(forest, revisions);
         duplicates = new Duplicates(timeline, retention);
+        early = new EarlyEncoding(timeline);
     }
 
     /**
@@ -181,6 +184,11 @@ public final class TreeKernel
             timeline.showOwn(reference);
             settled = timeline.after(reference) == timeline.end();
         }
+    }
+
+    /** Returns about how many commits {@link #settle} has to revert or apply. */
+    public int concurrent() {
+        return settled ? 0 : timeline.concurrent();
     }
 
     /** Makes the nodes show all sequenced commits, without the pending ones. */
@@ -366,6 +374,7 @@ public final class TreeKernel
 
     @Override
     public List<TreeEvent> sequenced(ChannelOperation operation, OperationContext context, boolean own) {
+        early.clear();
         Commit commit = own ? commitOf(operation) : null;
         boolean known = commit != null && !commit.stale && commit.sentAs == null;
         if (commit != null && commit.undoable != null) {
@@ -399,6 +408,17 @@ public final class TreeKernel
     }
 
     @Override
+    public boolean prepareResubmission(Predicate<JsonValue> more) {
+        int reference = host().reference();
+        tidy();
+        if (!early.due(reference)) {
+            return true;
+        }
+        settled = false;
+        return early.advance(reference, commit -> encode(commit, ChangeWriter.Purpose.RESUBMISSION), more);
+    }
+
+    @Override
     public ChannelOperation resubmit(ChannelOperation operation) {
         Commit commit = commitOf(operation);
         if (commit == timeline.pending.peekFirst()) {
@@ -412,6 +432,7 @@ public final class TreeKernel
     public Withdrawal<ChannelOperation, TreeEvent> withdrawal() {
         host().changing();
         settled = false;
+        early.clear();
         return new TreeWithdrawal(this, timeline, repetition);
     }
 
@@ -505,6 +526,7 @@ public final class TreeKernel
             settle();
             if (settled) {
                 timeline.trim();
+                early.clear();
                 retention.sweep();
                 duplicates.sweep();
             }
@@ -621,6 +643,7 @@ public final class TreeKernel
         commit.local = true;
         commit.stale = repetition.anyStale();
         timeline.pending.addLast(commit);
+        timeline.written = null;
         timeline.fragilePending |= commit.fragile();
     }
 
@@ -641,6 +664,7 @@ public final class TreeKernel
         settled = false;
         if (!own) {
             // Commits can have been restored to a tree with the same content, but a later schema.
+            early.clear();
             repetition.validate();
         }
         encodePending();
@@ -664,7 +688,9 @@ public final class TreeKernel
             commit.lostAt = Commit.NEVER;
             commit.repeats = false;
             commit.sentAs = null;
-            encode(commit, ChangeWriter.Purpose.RESUBMISSION);
+            if (!early.use(commit, reference)) {
+                encode(commit, ChangeWriter.Purpose.RESUBMISSION);
+            }
             addPending(commit);
         }
         host().received();
