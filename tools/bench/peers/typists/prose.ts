@@ -16,7 +16,7 @@ const WORDS = (() => {
   return Array.from({ length: 8000 }, (_, rank) => Array.from({ length: 1 + Math.log10(rank + 1) * random() }, syllable).join(""));
 })();
 
-const word = (random: Random) => WORDS[Math.floor(WORDS.length ** random()) - 1];
+export const word = (random: Random) => WORDS[Math.floor(WORDS.length ** random()) - 1];
 
 /** Returns sections with a heading, a list, and paragraphs with some bold and italic words. */
 export function initialContent(characters: number): JSONContent {

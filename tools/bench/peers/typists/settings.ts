@@ -18,6 +18,10 @@ const { values } = parseArgs({
     "step-seconds": { type: "string", default: "3" },
     java: { type: "string", default: "java" },
     jvm: { type: "string" },
+    // For board-client.ts.
+    cards: { type: "string", default: "1000,10000" },
+    edits: { type: "string", default: "1000,2000" },
+    rounds: { type: "string", default: "3" },
   },
 });
 
@@ -34,6 +38,9 @@ export const settings = {
   stepSeconds: Number(values["step-seconds"]),
   java: values.java,
   jvmOptions: values.jvm?.split(" "),
+  cards: values.cards.split(",").filter(Boolean).map(Number),
+  edits: values.edits.split(",").filter(Boolean).map(Number),
+  rounds: Number(values.rounds),
 };
 
 /** Returns the absolute path of a file of the repository. */

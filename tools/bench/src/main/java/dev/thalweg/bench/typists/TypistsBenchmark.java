@@ -41,8 +41,15 @@ public final class TypistsBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        return run("main.ts", "typists", options, page,
+                section != null ? section : options.contains("--plain") ? "typists-plain" : "typists");
+    }
+
+    /** Runs the program of a benchmark, prints its tables, writes them into a section of a page, and returns its status. */
+    static int run(String program, String benchmark, List<String> options, @Nullable Path page, String section)
+            throws IOException, InterruptedException {
         Path place = NpmProject.install("tools/bench/peers/typists");
-        List<String> command = new ArrayList<>(List.of(NpmProject.node(place), place.resolve("main.ts").toString(),
+        List<String> command = new ArrayList<>(List.of(NpmProject.node(place), place.resolve(program).toString(),
                 "--java", Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(options);
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -50,8 +57,7 @@ public final class TypistsBenchmark implements Callable<Integer> {
         int status = process.waitFor();
         System.out.print(table);
         if (status == 0 && page != null) {
-            Page.replace(page, section != null ? section : options.contains("--plain") ? "typists-plain" : "typists",
-                    ("./dev bench typists " + String.join(" ", options)).strip(), table);
+            Page.replace(page, section, ("./dev bench " + benchmark + " " + String.join(" ", options)).strip(), table);
         }
         return status;
     }

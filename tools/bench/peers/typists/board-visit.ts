@@ -1,0 +1,104 @@
+// One visit of a board, in a process of its own. It gets its task from board-client.ts, and reports the figures.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type Board, thalwegBoards, yjsBoards } from "./boards.ts";
+import { generator, word } from "./prose.ts";
+import { traffic } from "./proxy.ts";
+
+export interface Task {
+  readonly step: "create" | "open" | "return";
+  readonly thalweg: boolean;
+  readonly port: number;
+  readonly id?: string;
+  /** The number of cards, or that of each user's edits for a return. */
+  readonly size: number;
+  /** The board that is opened first, so that the code is loaded. */
+  readonly first?: string;
+}
+
+const [task] = await once(process, "message") as [Task];
+const boards = await (task.thalweg ? thalwegBoards() : yjsBoards());
+
+const millis = ({ user, system }: NodeJS.CpuUsage) => (user + system) / 1000;
+const processMillis = () => millis(process.cpuUsage());
+const threadMillis = () => millis((process as unknown as { threadCpuUsage(): NodeJS.CpuUsage }).threadCpuUsage());
+const indexes = (count: number) => Array.from({ length: count }, (_, index) => index);
+
+async function reachableMB(): Promise<number> {
+  for (let i = 0; i < 2; i++) {
+    globalThis.gc!();
+    await sleep(20);
+  }
+  const { heapUsed, external } = process.memoryUsage();
+  return (heapUsed + external) / 1e6;
+}
+
+function descriptions(count: number): string[] {
+  const random = generator(31337);
+  return indexes(count).map(() => indexes(40).map(() => word(random)).join(" "));
+}
+
+async function open() {
+  const first = await boards.open(task.port, task.first!, "Ada");
+  await first.synced();
+  first.description(0);
+  await first.close();
+  const [memory, bytes, start] = [await reachableMB(), traffic().down, processMillis()];
+  const board = await boards.open(task.port, task.id!, "Ada");
+  await board.synced();
+  for (let index = 0; index < task.size; index++) assert.equal(board.title(index), `Card ${index}`);
+  const opened = { millis: processMillis() - start, kB: (traffic().down - bytes) / 1000, MB: await reachableMB() - memory };
+  const reading = processMillis();
+  let characters = 0;
+  for (let index = 0; index < task.size; index++) characters += board.description(index).length;
+  const all = { allMillis: opened.millis + processMillis() - reading, allMB: await reachableMB() - memory };
+  assert.equal(characters, descriptions(task.size).join("").length);
+  await board.close();
+  return { ...opened, ...all };
+}
+
+function edit(board: Board, random: () => number, number: number): void {
+  const any = () => Math.floor(random() * board.length());
+  if (number % 5 === 0) board.insert(any(), `New ${number}`);
+  else if (number % 5 === 1) board.move(any(), any());
+  else board.setTitle(any(), word(random));
+}
+
+async function comeBack() {
+  const [ada, bob] = [await boards.open(task.port, task.id!, "Ada"), await boards.open(task.port, task.id!, "Bob")];
+  await Promise.all([ada.synced(), bob.synced()]);
+  ada.listen(() => {});
+  ada.disconnect();
+  await sleep(100);
+  const random = generator(4711);
+  for (const number of indexes(task.size)) edit(ada, random, number);
+  for (const number of indexes(task.size)) {
+    edit(bob, random, number);
+    if (number % 50 === 49) await bob.synced();
+  }
+  await bob.synced();
+  await bob.close();
+  await reachableMB();
+
+  let [longest, last] = [0, threadMillis()];
+  const tick = () => {
+    const now = threadMillis();
+    [longest, last] = [Math.max(longest, now - last), now];
+  };
+  const [timer, start] = [setInterval(tick, 2), processMillis()];
+  ada.connect();
+  await ada.synced();
+  tick();
+  clearInterval(timer);
+  const figures = { millis: processMillis() - start, longest };
+
+  const reader = await boards.open(task.port, task.id!, "Eve");
+  const titles = (board: Board) => indexes(board.length()).map((index) => board.title(index));
+  assert.deepEqual(titles(ada), titles(reader));
+  await Promise.all([ada.close(), reader.close()]);
+  return figures;
+}
+
+const create = () => boards.create(task.port, descriptions(task.size));
+process.send!(await { create, open, return: comeBack }[task.step](), () => process.exit(0));

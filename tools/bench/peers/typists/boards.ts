@@ -1,0 +1,145 @@
+// A board as in the tutorial, with each product's own client: a list of cards with an id, a title and a shared text.
+import { randomUUID } from "node:crypto";
+import { pathToFileURL } from "node:url";
+import { repository } from "./settings.ts";
+import { TENANT, token } from "./tokens.ts";
+
+export interface Board {
+  length(): number;
+  title(index: number): string;
+  description(index: number): string;
+  insert(index: number, title: string): void;
+  move(from: number, to: number): void;
+  setTitle(index: number, title: string): void;
+  /** Listens to all changes of the list and its cards, as a page does. */
+  listen(listener: () => void): void;
+  disconnect(): void;
+  connect(): void;
+  /** Waits until the client is connected, has caught up, and the service has its edits. */
+  synced(): Promise<void>;
+  close(): unknown;
+}
+
+export interface Boards {
+  /** Returns the id of a new board. */
+  create(port: number, descriptions: string[]): Promise<string>;
+  open(port: number, id: string, user: string): Promise<Board>;
+}
+
+export async function yjsBoards(): Promise<Boards> {
+  const { HocuspocusProvider } = await import("@hocuspocus/provider");
+  const Y = await import("yjs");
+  const card = (title: string, description?: string) => new Y.Map<unknown>(Object.entries({
+    id: randomUUID(), title, ...description !== undefined && { description: new Y.Text(description) },
+  }));
+
+  async function connect(port: number, id: string, user: string) {
+    const provider = new HocuspocusProvider({ url: `ws://127.0.0.1:${port}`, name: id, token: token(id, user) });
+    const synced = () => new Promise<void>((resolve) => {
+      const check = () => {
+        if (!provider.isSynced || provider.hasUnsyncedChanges) return;
+        provider.off("synced", check).off("unsyncedChanges", check);
+        resolve();
+      };
+      provider.on("synced", check).on("unsyncedChanges", check);
+      check();
+    });
+    await synced();
+    return { provider, synced, cards: provider.document.getArray<ReturnType<typeof card>>("cards") };
+  }
+
+  return {
+    async create(port, descriptions) {
+      const id = randomUUID();
+      const { provider, synced, cards } = await connect(port, id, "Author");
+      cards.insert(0, descriptions.map((description, index) => card(`Card ${index}`, description)));
+      await synced();
+      provider.destroy();
+      return id;
+    },
+    async open(port, id, user) {
+      const { provider, synced, cards } = await connect(port, id, user);
+      return {
+        length: () => cards.length,
+        title: (index) => cards.get(index).get("title") as string,
+        description: (index) => (cards.get(index).get("description") as InstanceType<typeof Y.Text>).toJSON(),
+        insert: (index, title) => cards.insert(index, [card(title)]),
+        // Yjs has no move, so the card is deleted and a copy is inserted.
+        move: (from, to) => provider.document.transact(() => {
+          const copy = cards.get(from).clone();
+          cards.delete(from);
+          cards.insert(to > from ? to - 1 : to, [copy]);
+        }),
+        setTitle: (index, title) => void cards.get(index).set("title", title),
+        listen: (listener) => cards.observeDeep(listener),
+        disconnect: () => provider.disconnect(),
+        connect: () => void provider.connect(),
+        synced,
+        close: () => provider.destroy(),
+      };
+    },
+  };
+}
+
+export async function thalwegBoards(): Promise<Boards> {
+  const { SchemaFactory, SharedString, SharedTree, ThalwegClient, Tree, TreeViewConfiguration }: typeof import("thalweg/full") =
+    await import(pathToFileURL(repository("web/target/module/thalweg-full.js")).href);
+  const types = new SchemaFactory("board");
+  class Card extends types.object("Card", { id: types.identifier, title: types.string, description: types.optional(types.handle) }) {}
+  class Root extends types.object("Board", { cards: types.array(Card) }) {}
+  const configuration = new TreeViewConfiguration({ schema: Root });
+  const schema = { initialObjects: { tree: SharedTree } };
+  const client = (port: number, user: string) => new ThalwegClient({
+    url: `http://127.0.0.1:${port}`,
+    tenant: TENANT,
+    tokenProvider: { fetchToken: async ({ documentId }) => token(documentId ?? "", user) },
+  });
+
+  return {
+    async create(port, descriptions) {
+      const document = await client(port, "Author").createContainer(schema);
+      document.initialObjects.tree.viewWith(configuration).initialize({
+        cards: descriptions.map((description, index) => {
+          const text = document.create(SharedString);
+          text.insertText(0, description);
+          return { title: `Card ${index}`, description: text.handle };
+        }),
+      });
+      const id = await document.attach();
+      await document.close();
+      return id;
+    },
+    async open(port, id, user) {
+      const document = await client(port, user).open(id, schema);
+      const { cards } = document.initialObjects.tree.viewWith(configuration).root;
+      return {
+        length: () => cards.length,
+        title: (index) => cards[index].title,
+        description(index) {
+          const found = document.resolve(cards[index].description!);
+          if (found.kind !== "structure" || !(found.object instanceof SharedString)) throw new Error(`card ${index} has no text`);
+          return found.object.getText();
+        },
+        insert: (index, title) => document.edit(() => cards.insertAt(index, { title })),
+        move: (from, to) => document.edit(() => cards.moveToIndex(to, from)),
+        setTitle: (index, title) => document.edit(() => void (cards[index].title = title)),
+        listen(listener) {
+          Tree.on(cards, "treeChanged", listener);
+          // The client then looks for pending edits in removed cards, as it does with a store.
+          document.onReturnedWork(listener);
+        },
+        disconnect: () => document.disconnect(),
+        connect: () => document.connect(),
+        async synced() {
+          while (document.connectionState !== "connected") {
+            await new Promise<void>((resolve) => {
+              const stop = document.on("connected", () => resolve(stop()));
+            });
+          }
+          await document.synced();
+        },
+        close: () => document.close(),
+      };
+    },
+  };
+}
