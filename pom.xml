@@ -916,6 +916,7 @@
       <id>interop</id>
       <modules>
         <module>samples/board</module>
+        <module>samples/assistant</module>
         <module>e2e/instances</module>
       </modules>
       <properties>
@@ -933,6 +934,13 @@
       <id>board</id>
       <modules>
         <module>samples/board</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Likewise. -->
+      <id>assistant</id>
+      <modules>
+        <module>samples/assistant</module>
       </modules>
     </profile>
     <profile>

@@ -1,0 +1,42 @@
+package org.example.assistant;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.rules.Change;
+import dev.thalweg.rules.EditRule;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Limits the assistant. The service enforces this, whatever a prompt or the notes tell the model. */
+@Configuration
+class Rules {
+    private static final int MAX_DELETED = 300;
+    private static final int MAX_LENGTH = 20_000;
+
+    @Bean
+    EditRule<SharedString> assistantLimits(@Value("${thalweg.user}") String assistant) {
+        return EditRule.of(Notes.TYPE, Notes.ID::equals, edit -> {
+            if (!edit.userId().equals(assistant)) {
+                return;
+            }
+            int deleted = edit.changes().stream().filter(change -> change.kind() == Change.Kind.REMOVE)
+                    .mapToInt(Rules::removedLength).sum();
+            boolean inserts = edit.changes().stream().anyMatch(change -> change.kind() == Change.Kind.INSERT);
+            if (deleted > MAX_DELETED) {
+                edit.reject("This deletes %d characters, and the assistant may delete %d at once."
+                        .formatted(deleted, MAX_DELETED));
+            } else if (inserts && edit.after().getLength() > MAX_LENGTH) {
+                edit.reject("The notes would have %d characters, and the assistant may fill them up to %d."
+                        .formatted(edit.after().getLength(), MAX_LENGTH));
+            }
+        }).acceptUpgrades();
+    }
+
+    /* What is no text is a marker, such as the start of a block. */
+    private static int removedLength(Change change) {
+        return change.before() instanceof JsonObject removed && removed.get("text") instanceof JsonString text
+                ? text.value().length() : 1;
+    }
+}
