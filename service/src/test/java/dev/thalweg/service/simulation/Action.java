@@ -59,7 +59,10 @@ enum Action {
     CRASH_SERVICE_AT_WRITE(Feature.RESTARTS, 1, (world, slot, random) -> plan(world.database.faults, true, random)),
     FAIL_SERVICE_WRITE(Feature.FAILED_WRITES, 2, (world, slot, random) -> plan(world.database.faults, false, random)),
     FAIL_DEVICE_WRITE(Feature.FAILED_WRITES, 1, (world, slot, random) -> plan(world.tab(slot).faults, false, random)),
-    PROJECT(Feature.PROJECTIONS, 2, (world, slot, random) -> world.backend.project());
+    PROJECT(Feature.PROJECTIONS, 2, (world, slot, random) -> world.backend.project()),
+    EDIT_DRAFT(Feature.DRAFTS, 7, (world, slot, random) -> world.drafts.edit(slot, random)),
+    MERGE_DRAFT(Feature.DRAFTS, 5, (world, slot, random) -> world.drafts.merge(slot, random)),
+    DISCARD_DRAFT(Feature.DRAFTS, 1, (world, slot, random) -> world.drafts.discard(slot));
     // @formatter:on
 
     @FunctionalInterface

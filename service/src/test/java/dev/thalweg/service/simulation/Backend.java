@@ -124,7 +124,7 @@ final class Backend {
     // ---- the history
 
     /* Mostly a recent one. Returns -1 for the moment between a doubled item and its repair. */
-    private int point(Random random) {
+    int point(Random random) {
         List<Integer> points = random.nextInt(4) == 0 && !versions.isEmpty() ? versions : oracle.points();
         int point = points.get(Math.max(0, points.size() - 1 - random.nextInt(random.nextBoolean() ? 4 : 20)));
         return oracle.at(point).doubled.isEmpty() ? point : -1;

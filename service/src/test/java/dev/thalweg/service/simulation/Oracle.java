@@ -60,6 +60,8 @@ final class Oracle {
     boolean closed;
     /** Whether the service may have deleted operations, and structures and attachments without a handle. */
     boolean collected;
+    /** The sequence number of the latest stored operation. */
+    int lastOperation;
 
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final Map<String, Author> authors = new HashMap<>();
@@ -128,6 +130,8 @@ final class Oracle {
     String sequenced(int number, String clientId, View after) {
         View before = latest();
         Author author = authors.get(clientId);
+        author.user().operations.put(number, lastOperation);
+        lastOperation = number;
         Restore restore = author.restore();
         restored |= restore != null;
         if (restore == null) {

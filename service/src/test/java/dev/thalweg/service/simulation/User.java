@@ -4,6 +4,8 @@ import dev.thalweg.json.JsonObject;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A user, with what the oracle knows about their intentions. The sets have the names of items. */
 final class User {
@@ -24,6 +26,8 @@ final class User {
     final Set<String> returned = new HashSet<>();
     /** The words and values in the user's rejected operations. */
     final Set<String> rejected = new HashSet<>();
+    /** The sequence numbers of the user's stored operations, each with that of the document's previous one. */
+    final SortedMap<Integer, Integer> operations = new TreeMap<>();
 
     private Role role;
 

@@ -37,6 +37,7 @@ final class World {
     final List<Link> links = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
     final Backend backend;
+    final Drafts drafts = new Drafts(this);
     Node node;
     /** The release of the service and the backend. */
     int release = 1;
@@ -47,7 +48,7 @@ final class World {
     private final boolean[] offline = new boolean[TABS];
     private final List<Call> calls = new ArrayList<>();
     /* The release that new pages load. It can be ahead of the service's. */
-    private int pageRelease = 1;
+    int pageRelease = 1;
     private boolean rules;
     private boolean acceptsUpgrades;
 
@@ -240,6 +241,7 @@ final class World {
         }
         settle();
         runningTabs().forEach(Tab::look);
+        drafts.finish();
         oracle.finish();
         compareReaders();
     }

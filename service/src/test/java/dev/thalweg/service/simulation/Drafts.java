@@ -1,0 +1,184 @@
+package dev.thalweg.service.simulation;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.DocumentVersions;
+import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/**
+ * The drafts of a run: one at a time for each tab. Each draft has a user of its own, so the oracle lets it remove only
+ * what the draft itself has overwritten, removed or moved. Each method returns whether it did anything.
+ */
+final class Drafts {
+    private static final List<Predicate<Edits>> EDITS = List.of(Edits::addCard, Edits::removeCard, Edits::moveCard,
+            Edits::removeColumn, Edits::setField, Edits::setField, Edits::type, Edits::type, Edits::deleteWord,
+            Edits::deleteBlock, Edits::addRow, Edits::removeRow, Edits::setCell, Edits::setKey, Edits::comment,
+            Edits::transaction, Edits::undo);
+
+    private final World world;
+    private final Oracle oracle;
+    private final Open[] current = new Open[World.TABS];
+    private final List<Open> all = new ArrayList<>();
+
+    Drafts(World world) {
+        this.world = world;
+        oracle = world.oracle;
+    }
+
+    /** Edits the draft of a tab, which is opened first if there is none. */
+    boolean edit(int slot, Random random) {
+        if (current[slot] == null || current[slot].ended()) {
+            current[slot] = new Open(new User("draft" + all.size(), world.user(slot).role()), random);
+            all.add(current[slot]);
+        }
+        Open draft = current[slot];
+        world.scheduler.until(() -> draft.copy != null || draft.ended(), 1000);
+        return draft.isEditable()
+                && Edits.make(world, draft.tab, random, EDITS.get(random.nextInt(EDITS.size())));
+    }
+
+    boolean merge(int slot, Random random) {
+        Open draft = current[slot];
+        if (draft == null || !draft.isEditable()) {
+            return false;
+        }
+        draft.tab.user.become(world.user(slot).role());
+        draft.tab.link.latency = 1 << random.nextInt(7);
+        boolean ifUnchanged = random.nextInt(3) == 0;
+        draft.tab.program.turn(() -> draft.merge(ifUnchanged));
+        if (random.nextInt(3) == 0) {
+            // Connecting, catching up and sending take a round trip each.
+            draft.tab.program.schedule(random.nextInt(8 * draft.tab.link.latency), draft.tab.link::cut);
+        }
+        return true;
+    }
+
+    boolean discard(int slot) {
+        Open draft = current[slot];
+        if (draft == null || !draft.isEditable()) {
+            return false;
+        }
+        draft.tab.kill();
+        return true;
+    }
+
+    /** Discards the drafts that were not merged, and checks that they have left no trace. */
+    void finish() {
+        for (Open draft : all) {
+            if (!draft.stored) {
+                draft.requireNoBatch();
+                draft.tab.kill();
+            }
+        }
+    }
+
+    private final class Open {
+        final Tab tab;
+        Mergeable copy;
+        /* Whether the service has, or may have, any of its edits. */
+        boolean stored;
+
+        private int point;
+        /* The last message before which the user may have added missing parts. */
+        private int openedAt;
+
+        Open(User user, Random random) {
+            tab = new Tab(world, user.name, user, world.release);
+            DocumentVersions versions = new DocumentVersions(world.services(tab.link, tab.program),
+                    Node.KEY.documentId());
+            Outcome<Mergeable> opened = world.call(tab + " opens", tab.program, this::opened, failure -> {
+                requireExpected(failure, failure.retryable() || oracle.collected);
+                tab.kill();
+            });
+            int earlier = random.nextInt(3) == 0 ? world.backend.point(random) : -1;
+            tab.program.turn(() -> {
+                if (earlier < 0) {
+                    versions.draft(Board.type(tab.release).schema(), opened);
+                } else {
+                    versions.draft(earlier, Board.type(tab.release).schema(), opened);
+                }
+            });
+        }
+
+        private void opened(Mergeable opened) {
+            Container container = opened.container();
+            copy = opened;
+            point = container.sequenceNumber();
+            openedAt = world.head();
+            world.note(tab + " has #" + point);
+            tab.container = container;
+            tab.undo = Board.type(tab.release).recordEdits(container);
+            container.onReturnedWork(work -> tab.user.returned.addAll(new View(work.document()).names()));
+            container.onRejectedEdit(edit -> oracle.rejected(tab.user, edit.reason(), ""));
+            container.subscribe(event -> {
+                if (event instanceof ContainerEvent.ListenerFailed failed) {
+                    oracle.report(new Violation(failed.failure()));
+                }
+            });
+        }
+
+        boolean ended() {
+            return tab.program.ended() || copy != null && copy.container().disposed();
+        }
+
+        boolean isEditable() {
+            return copy != null && !ended() && !copy.merging();
+        }
+
+        void merge(boolean ifUnchanged) {
+            boolean edited = tab.container.dirty();
+            world.note(tab + (ifUnchanged ? " merges if unchanged" : " merges"));
+            copy.merge(ifUnchanged, world.call(tab + " merges", tab.program,
+                    number -> merged(number, edited, ifUnchanged), failure -> failed(failure, edited, ifUnchanged)));
+        }
+
+        private SortedMap<Integer, Integer> batches() {
+            return tab.user.operations.tailMap(openedAt + 1);
+        }
+
+        private void merged(int number, boolean edited, boolean ifUnchanged) {
+            stored = true;
+            tab.unsaved.clear();
+            oracle.read("a merged draft", number, new View(tab.container));
+            SortedMap<Integer, Integer> batches = batches();
+            // The edits of a tree are made again if a change of its schema has overtaken them.
+            int most = world.release > 1 || world.pageRelease > 1 ? 2 : 1;
+            oracle.require(edited ? batches.size() <= most && batches.containsKey(number) : batches.isEmpty(),
+                    Invariant.NOTHING_DOUBLES, () -> "a merge has returned " + number + " and stored " + batches);
+            oracle.require(!ifUnchanged || !edited || batches.getOrDefault(number, 0) <= point,
+                    Invariant.NOTHING_FORBIDDEN, () -> "a conditional merge has followed another edit");
+        }
+
+        private void failed(Failure failure, boolean edited, boolean ifUnchanged) {
+            int code = failure.code();
+            if (code == 0 && tab.container.disposed()) {
+                // The history was erased while the batch was on its way, or its repetition was rejected.
+                requireExpected(failure, oracle.collected || !batches().isEmpty());
+                stored = true;
+                tab.kill();
+                return;
+            }
+            requireNoBatch();
+            requireExpected(failure, code == 403 || code == 410 && oracle.collected
+                    || code == 409 && (ifUnchanged && oracle.lastOperation > point || tab.container.disposed()));
+            oracle.require(tab.container.disposed() || tab.container.dirty() || !edited || code == 409,
+                    Invariant.NOTHING_VANISHES, () -> "a draft has lost its edits in a failed merge");
+        }
+
+        private void requireExpected(Failure failure, boolean expected) {
+            oracle.require(expected, Invariant.ENDS, () -> "a draft fails: " + failure);
+        }
+
+        void requireNoBatch() {
+            oracle.require(copy == null || batches().isEmpty(), Invariant.NOTHING_FORBIDDEN,
+                    () -> "a draft that was not merged has stored " + batches());
+        }
+    }
+}
