@@ -1,4 +1,4 @@
-// Undoes a restore that has changed a string behind a handle. Prints the name of each part that works.
+// Undoes a restore of structures behind handles, and an edit during one. Prints the name of each part that works.
 // usage: node undo-restore.mjs MODULE URL PROJECT, where PROJECT has the package ws
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
 const [module, url, project] = process.argv.slice(2);
-const { InsecureTokenProvider, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(module)));
+const { InsecureTokenProvider, SharedMatrix, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(module)));
 const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `lighthouse-${Date.now()}`;
 const [ines, omar] = ["Ines", "Omar"].map((name) =>
@@ -45,4 +45,30 @@ await hers.synced();
 await receive(his, hers.sequenceNumber);
 assert.deepEqual([entry.getText(), log.has("dusk")], ["fog", false]);
 console.log("own");
+
+const table = his.create(SharedMatrix);
+his.edit(() => {
+    log.set("table", table.handle);
+    table.insertCols(0, 1);
+    table.insertRows(0, 1);
+    table.setCell(0, 0, "lamp");
+});
+await his.synced();
+const withRow = his.sequenceNumber;
+his.edit(() => {
+    entry.removeText(0, 3);
+    table.removeRows(0, 1);
+});
+await his.synced();
+his.disconnect();
+assert.equal(his.undo(), true);
+entry.insertText(1, "r");
+table.setCell(0, 0, "horn");
+const restored = await ines.restore(id, withRow);
+his.connect();
+await receive(his, restored.sequenceNumber);
+await his.connected();
+await his.synced();
+assert.deepEqual([entry.getText(), table.rowCount, table.getCell(0, 0)], ["frog", 1, "horn"]);
+console.log("offline");
 await Promise.all([hers.close(), his.close()]);

@@ -84,7 +84,7 @@ class ModuleDocumentsIT {
     @Test
     void oneUndoStackCoversTheDocument() throws Exception {
         assertThat(run("undo.mjs", "thalweg-full.js")).containsExactly("handles", "editors", "without the option");
-        assertThat(run("undo-restore.mjs", "thalweg-full.js")).containsExactly("of another user", "own");
+        assertThat(run("undo-restore.mjs", "thalweg-full.js")).containsExactly("of another user", "own", "offline");
     }
 
     @Test
