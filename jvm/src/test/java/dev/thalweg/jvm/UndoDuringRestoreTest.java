@@ -284,6 +284,35 @@ class UndoDuringRestoreTest {
                 "beans 2 kg, onions 2 pc, salt 1 tsp", "[{pot,big},spoon,{pan,flat}]", -1L);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theUndoOfARestoreReturnsOnceDuringAnotherRestore(boolean closed, @TempDir Path folder) {
+        ThalwegClient device = service.client("Rita");
+        SharedDocument<Recipe> stored = device.open(ID, Recipe.TYPE, folder).join();
+        edit(paul, recipe -> {
+            recipe.type("beans]|", "[Drain]");
+            recipe.addRow(1, "leek 1 pc");
+            recipe.list().add(TreeContent.of("fork"));
+            recipe.guests.increment(2);
+        });
+        List<Object> added = read(Recipe::all);
+        int later = settle();
+        device.restore(ID, point).join();
+        settle();
+        stored.disconnect();
+        assertThat(stored.undo()).isTrue();
+        if (closed) {
+            device.close();
+        }
+        restore(later);
+        if (closed) {
+            service.client("Rita").open(ID, Recipe.TYPE, folder).join().synced().join();
+        } else {
+            stored.connect();
+        }
+        assertThat(read(Recipe::all)).isEqualTo(added);
+    }
+
     @Test
     void theUndoStaysIfASecondRestoreTakesBackTheFirst() {
         List<Object> first = read(Recipe::all);

@@ -28,6 +28,8 @@ public final class Restore {
     final int from;
     /** The last sequence number that it has seen. */
     public final int to;
+    /** That of its first operation on the data structure. */
+    final int sequenceNumber;
     /** The newest edit that undoes or redoes it. */
     @Nullable
     Undoable latest;
@@ -38,6 +40,7 @@ public final class Restore {
         this.author = author;
         this.from = from;
         clientId = context.clientId();
+        sequenceNumber = context.sequenceNumber();
         to = context.referenceSequenceNumber();
     }
 

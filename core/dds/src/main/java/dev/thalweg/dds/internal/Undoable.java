@@ -72,7 +72,7 @@ public final class Undoable {
         while (edit != null && edit.sequenceNumber == Integer.MAX_VALUE) {
             edit = edit.reverted;
         }
-        return edit == null ? 0 : edit.sequenceNumber;
+        return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : 0;
     }
 
     /** Returns whether the edit waits for its acknowledgement. */
