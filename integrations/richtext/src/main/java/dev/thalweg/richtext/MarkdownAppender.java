@@ -11,7 +11,8 @@ import java.util.List;
  * <p>It changes only the characters that it has inserted. What people type before, between or after them stays, and what
  * they delete does not return. The same holds for a chunk that the service rejects: it counts as deleted.
  *
- * <p>The time for a chunk grows with the last paragraph, quote or outermost list item, and not with the text.
+ * <p>The time for a chunk grows with the last paragraph, quote, outermost list item or element of HTML, and not with
+ * the text.
  */
 public final class MarkdownAppender {
     private final AppendedText target;
