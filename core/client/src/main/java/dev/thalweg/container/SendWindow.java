@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * previous one.
  */
 final class SendWindow {
+    /** Whether all batches wait for a later task of the event loop, because sending earlier ones has taken long. */
+    boolean interrupted;
     private final PendingState pending;
     /* The newest pending batches, which wait for room. They keep their reference sequence numbers. */
     private final ArrayDeque<PendingBatch> waiting;
@@ -35,7 +37,7 @@ final class SendWindow {
 
     /** Returns whether the newest pending batch can be sent now. Otherwise it waits for {@link #next}. */
     boolean admits(PendingBatch batch) {
-        if (waiting.isEmpty() && (limit == 0 || pending.batches.size() <= limit)) {
+        if (!interrupted && waiting.isEmpty() && (limit == 0 || pending.batches.size() <= limit)) {
             return true;
         }
         waiting.add(batch);
@@ -45,6 +47,7 @@ final class SendWindow {
     /** Removes and returns a waiting batch for which there is room now, or null. */
     @Nullable
     PendingBatch next() {
-        return limit == 0 || pending.batches.size() - waiting.size() < limit ? waiting.pollFirst() : null;
+        return !interrupted && (limit == 0 || pending.batches.size() - waiting.size() < limit) ? waiting.pollFirst()
+                : null;
     }
 }

@@ -34,6 +34,9 @@ final class Submissions implements BatchOrder {
      */
     private static final int MAX_SEPARATE_BATCHES = 1_000;
 
+    /** The number of resubmitted batches up to which they are sent in one task, however long that takes. */
+    private static final int MAX_UNINTERRUPTED_BATCHES = 16;
+
     /** The maximum size of joined batches, as estimated by {@link Outbox#bytes}: about 16,000 characters. */
     private static final int MAX_JOINED_BYTES = 48_000;
 
@@ -396,6 +399,10 @@ final class Submissions implements BatchOrder {
 
     /** Sends batches that are resubmitted. Consecutive ones are joined if there are many, or if typing is rejected. */
     void transmitAll(List<PendingBatch> batches) {
+        container.deltas.runs.run(() -> joinAndTransmit(batches));
+    }
+
+    private void joinAndTransmit(List<PendingBatch> batches) {
         int limit = batches.size() > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
         int keys = typing.together(batches);
         for (int next = 0; next < batches.size();) {
@@ -422,6 +429,26 @@ final class Submissions implements BatchOrder {
                 joined.seen = Math.min(joined.seen, part.seen);
             }
             transmit(joined);
+            interruptIfSlow(batches.size() - next);
+        }
+    }
+
+    /* Lets the batches that are left wait for another task, if there are many and this one has taken long. */
+    private void interruptIfSlow(int left) {
+        if (left > MAX_UNINTERRUPTED_BATCHES && !window.interrupted) {
+            window.interrupted = container.deltas.runs.interrupt(() -> container.deltas.runs.run(this::writeMore));
+        }
+    }
+
+    private void writeMore() {
+        window.interrupted = false;
+        while (!withheld && container.connection.sends()) {
+            PendingBatch next = window.next();
+            if (next == null) {
+                return;
+            }
+            write(next);
+            interruptIfSlow(pending.waiting.size());
         }
     }
 

@@ -252,6 +252,31 @@ class OfflineTreeTest {
         assertThat(added).hasSizeGreaterThan(3).allMatch(node -> node.status() == TreeNode.Status.IN_DOCUMENT);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sendingInSeveralTasksKeepsTheOrder(boolean losesConnection) {
+        write(ada, 0, EDITS);
+        millisPerStep = 2;
+        List<Integer> waiting = new ArrayList<>();
+        ada.container.subscribe(event -> {
+            if (event instanceof ContainerEvent.ConnectionChanged changed && changed.state() == ConnectionState.CONNECTED
+                    && waiting.isEmpty()) {
+                waiting.add(ada.container.submissions.pending.waiting.size());
+                notes(ada).get(EDITS - 1).set("text", text("latest"));
+                if (losesConnection) {
+                    ada.container.disconnect();
+                    ada.container.connect();
+                }
+            }
+        });
+
+        comeBack();
+
+        assertThat(waiting.get(0)).isGreaterThan(EDITS / 2);
+        assertThat(rig.operations()).hasSize(1 + EDITS + 1);
+        assertThat(notes(ben).get(EDITS - 1).toJson().toJson()).contains("latest");
+    }
+
     private static void editAnything(Peer peer, Random random) {
         TreeNode notes = notes(peer);
         int index = random.nextInt(notes.size());
