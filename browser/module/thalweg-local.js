@@ -3,8 +3,12 @@
 import { DocumentFunctions, InsecureTokenProvider, Session, TextDocument } from "./local.js";
 
 const methods = TextDocument.prototype;
-methods.insert = function (position, text) { return DocumentFunctions.textInsert(this, position, text); };
-methods.delete = function (position, length) { DocumentFunctions.textDelete(this, position, length); };
+const PROBE = Symbol.for("thalweg.probe");
+const probe = methods[PROBE];
+// Behind a deep proxy, the compiled methods throw an error that explains the problem.
+const direct = (text) => (text[PROBE] === probe ? text : text.collaborative());
+methods.insert = function (position, text) { return DocumentFunctions.textInsert(direct(this), position, text); };
+methods.delete = function (position, length) { DocumentFunctions.textDelete(direct(this), position, length); };
 methods.encodeFrom = function (events) { return DocumentFunctions.textEncodeFrom(this, events); };
 // For the editor bindings, which import no compiled program. The member "constructor" belongs to TeaVM.
 methods[Symbol.for("thalweg.class")] = TextDocument;

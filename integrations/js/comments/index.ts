@@ -1,6 +1,7 @@
 // Threads of comments on a SharedString. The editors and React have subpaths of their own, because they are optional.
 
 import { randomId } from "../internal/hash.js";
+import { keepRaw } from "../internal/proxies.js";
 import type { SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
@@ -95,6 +96,10 @@ export class Comments {
     readonly #user: Author | undefined;
     #threads: readonly Thread[] = [];
     #version = -1;
+
+    static {
+        keepRaw(this);
+    }
 
     constructor(options: CommentsOptions) {
         const { user } = options;

@@ -4,6 +4,7 @@ import type Quill from "quill";
 import type { Op } from "quill";
 import { Binding, initializeText, type BindingOptions } from "../internal/binding.js";
 import { BLOCK_END } from "../internal/blocks.js";
+import { keepRaw } from "../internal/proxies.js";
 import { Policy, type ContentOptions } from "../internal/safe.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { Registry } from "./formats.js";
@@ -78,6 +79,10 @@ class Connection implements Collaboration {
     /* Whether the next change with the source api shows the text. Later ones come from listeners. */
     #showing = false;
     #disabled = false;
+
+    static {
+        keepRaw(this);
+    }
 
     constructor(private readonly quill: Quill, options: BindingOptions) {
         this.#Delta = (quill.constructor as typeof Quill).import("delta") as unknown as DeltaClass;

@@ -15,7 +15,7 @@ import org.teavm.jso.core.JSNumber;
 final class TreeClasses {
     private static final JSObject ITEM = symbol();
     private static final JSObject OBJECT = nodePrototype(
-            (self, event, listener, c, d) -> self(self).on(event, listener));
+            (self, event, listener, c, d) -> self(self).on(event, listener), self -> place(self(self)));
     private static final JSObject ARRAY = arrayPrototype();
     private static final JSObject MAP = mapPrototype();
     private static final JSObject TRAPS = traps(self -> self(self).size(), (self, index) -> self(self).get(index),
@@ -127,6 +127,17 @@ final class TreeClasses {
         return item(self, "this");
     }
 
+    /* What thalweg/forms needs to know of a node. It cannot import the class Tree. */
+    private static JSObject place(TreeItem item) {
+        TreeNode node = item.node();
+        TreeItem parent = item.parent();
+        JSObject place = Js.object();
+        Js.define(place, "parent", parent == null ? Js.undefined() : parent.object());
+        Js.define(place, "key", Js.out(item.key()));
+        Js.define(place, "tree", Js.out(node == null ? null : node.tree().id()));
+        return place;
+    }
+
     private static JSObject arrayPrototype() {
         JSObject array = readingArray(OBJECT, self -> self(self).elements());
         variadic(array, "insertAt", 1, (self, values, at, c, d) -> self(self).insert(index(at), values));
@@ -183,7 +194,15 @@ final class TreeClasses {
     @JSBody(script = "return Symbol('thalweg');")
     private static native JSObject symbol();
 
-    @JSBody(params = {"value", "symbol"}, script = "return value && value[symbol] || null;")
+    /* A deep proxy throws, because it must not wrap a constant member. The descriptor has the item itself. */
+    @JSBody(params = {"value", "symbol"}, script = """
+            try {
+              return value && value[symbol] || null;
+            } catch (e) {
+              var member = Object.getOwnPropertyDescriptor(value, symbol);
+              if (!member) throw e;
+              return member.value;
+            }""")
     private static native @Nullable Object linked(JSObject value, JSObject symbol);
 
     @JSBody(params = {"object", "symbol", "item"}, script = "Object.defineProperty(object, symbol, { value: item });")
@@ -219,11 +238,21 @@ final class TreeClasses {
         "traps"}, script = "return new Proxy(Object.setPrototypeOf([], Object.getPrototypeOf(self)), traps);")
     private static native JSObject proxy(JSObject self, JSObject traps);
 
-    @JSBody(params = "on", script = """
-            var prototype = {};
+    /*
+     * Libraries for reactive state must leave nodes as they are. Vue does not wrap an object with __v_skip. Pinia merges a
+     * patch into the previous value, which would edit that node, unless it has toJSON. MobX replaces an array by a copy unless
+     * it seems to be one of its own objects.
+     */
+    @JSBody(params = {"on", "place"}, script = """
+            var prototype = Object.create(Object.prototype, {
+              __v_skip: { value: true, writable: true },
+              isMobXAtom: { get: function() { return Array.isArray(this); } },
+              toJSON: { writable: true, value: function() { return Object.assign(Array.isArray(this) ? [] : {}, this); } }
+            });
+            prototype[Symbol['for']('thalweg.place')] = function() { return place(this); };
             prototype[Symbol['for']('thalweg.on')] = function(event, listener) { return on(this, event, listener); };
             return prototype;""")
-    private static native JSObject nodePrototype(Method on);
+    private static native JSObject nodePrototype(Method on, Getter place);
 
     @JSBody(params = {"prototype", "name", "body"}, script = """
             Object.defineProperty(prototype, name, { writable: true,

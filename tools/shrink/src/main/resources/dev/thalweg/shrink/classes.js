@@ -34,6 +34,11 @@ function $$initializers(rows) {
 }
 // Constructors do not set the only field that all objects have.
 jl_Object.prototype.$id$ = 0;
+// Compiled code compares objects by identity, so it fails silently behind a proxy that wraps the members of its target.
+// Vue does not wrap objects with "__v_skip", and Pinia does not merge those with a tag. Behind other such proxies, the probe
+// is another object.
+const $$probeKey = Symbol.for("thalweg.probe"), $$probe = {};
+Object.assign(jl_Object.prototype, { __v_skip: true, [Symbol.toStringTag]: "Thalweg", [$$probeKey]: $$probe });
 // Returns the index of a text in a list of the program's string constants, or -1.
 function $$index(text, ...strings) {
   return strings.findIndex(string => $rt_s(string).$nativeString === text.$nativeString);

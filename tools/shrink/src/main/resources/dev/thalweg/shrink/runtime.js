@@ -4,6 +4,10 @@ const $$instead = {
   $rt_imul: Math.imul,
   // TeaVM's function creates three arrays in each call of an exported method.
   $rt_callWithReceiver: method => function(...values) {
+    if ((this?.[$$probeKey] ?? $$probe) !== $$probe) {
+      throw Object.assign(new TypeError("an object of Thalweg cannot be used through a deep proxy: keep it out of reactive "
+          + "state, or mark it as raw there"), { code: "argument" });
+    }
     return method(this, ...values);
   },
   // Method names in stack traces come from source maps.
