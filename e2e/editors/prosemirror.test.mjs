@@ -45,6 +45,37 @@ test("edits keep unknown blocks, containers, attributes, marks and embeds", () =
     editor.check();
 });
 
+test("an attribute that is null does not become its default", () => {
+    const attrs = { pages: { default: 3 } };
+    const own = new Schema({ nodes: {
+        doc: { content: "block+" },
+        paragraph: { group: "block", content: "inline*", attrs },
+        citation: { group: "inline", inline: true, attrs },
+        text: { group: "inline" },
+    } });
+    const content = (pages) => own.node("doc", null, own.node("paragraph", { pages }, own.node("citation", { pages })));
+    const editor = editorOf(content(null), { schema: own });
+    assertDocument(editor.doc, content(null));
+    for (const pages of [8, null, 3, null]) {
+        editor.edit((tr) => tr.setNodeAttribute(0, "pages", pages).setNodeAttribute(1, "pages", pages));
+        assertDocument(editor.doc, content(pages));
+        editor.check();
+    }
+
+    // A writer that does not know the key sets a value.
+    editor.text.apply([{ retain: 1, attributes: { "$.pages": 5 } }]);
+    assert.equal(editor.doc.firstChild.attrs.pages, 5);
+    editor.edit((tr) => tr.setNodeAttribute(0, "pages", 3));
+    assert.deepEqual(markers(editor)[0], { $block: "paragraph" });
+
+    // Earlier releases have initialized a text as if the attributes had their defaults.
+    const [current, earlier] = [new TextDocument("ada"), new TextDocument("bob")];
+    setInitialContent(current, content(null));
+    setInitialContent(earlier, content(3));
+    current.merge(earlier.encode());
+    assertDocument(readDocument(current, own), content(null));
+});
+
 test("opening plain or empty text writes nothing, and editing it only what is needed", () => {
     assert.equal(editorOf([]).text.length, 0);
     const editor = editorOf([{ insert: "one\ntwo" }]);

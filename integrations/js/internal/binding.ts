@@ -2,6 +2,7 @@
 
 import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
+import { NULL_PREFIX } from "./blocks.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { hash } from "./hash.js";
@@ -353,12 +354,19 @@ export function initializeText(text: { collaborative(): CollaborativeText }, con
     if (document.events > 0) {
         return false;
     }
+    // Earlier releases store no nulls, and their first contents must be the same events. So the nulls are an edit of their own.
+    const only = (nulls: boolean, edit: Edit) => Object.fromEntries(Object.entries("insert" in edit ? edit.attributes ?? {} : {})
+        .filter(([name]) => name.startsWith(NULL_PREFIX) === nulls));
+    const hasNulls = (edit: Edit) => Object.keys(only(true, edit)).length > 0;
     const write = (agent: string): TextDocument => {
         const replica = new Replica(agent);
-        replica.collaborative().apply(contents);
+        replica.collaborative().apply(contents.map((edit) => (hasNulls(edit) ? { ...edit, attributes: only(false, edit) } : edit)));
         return replica;
     };
     // Replicas would diverge if different events had the same agent.
     document.merge(write(`initial-${hash(JSON.stringify(write("initial").runsSince({})))}`).encode());
+    if (contents.some(hasNulls)) {
+        target.apply(contents.map((edit) => ({ retain: growthOf([edit]), ...(hasNulls(edit) && { attributes: only(true, edit) }) })), { origin: {} });
+    }
     return true;
 }

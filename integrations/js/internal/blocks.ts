@@ -11,6 +11,8 @@ export const BLOCK_END = "\n";
 export const LINE_BREAK = "\u2028";
 /** Containers of a block beyond this number are ignored. */
 export const MAX_DEPTH = 64;
+/** The prefix of the key that says that an attribute of a marker is null. As a value, null would remove the key. */
+export const NULL_PREFIX = "$null.";
 export const NO_ATTRIBUTES: Attributes = Object.freeze({});
 
 /** Characters with the same attributes. */
@@ -47,11 +49,16 @@ export interface Block {
 
 /** Returns the attributes of a block or embed, which its marker has with the prefix `$.`. */
 export function attrsOf(marker: Attributes): Attributes {
-    return Object.fromEntries(Object.entries(marker).filter(([name]) => name.startsWith("$.")).map(([name, value]) => [name.slice(2), value]));
+    const entries = Object.entries(marker);
+    // A value counts before a null, because writers that do not know the prefix leave its key in place.
+    return Object.fromEntries([
+        ...entries.filter(([name, value]) => name.startsWith(NULL_PREFIX) && value === true).map(([name]) => [name.slice(NULL_PREFIX.length), null]),
+        ...entries.filter(([name]) => name.startsWith("$.")).map(([name, value]) => [name.slice(2), value]),
+    ]) as Attributes;
 }
 
 function prefixed(attrs: Attributes): Record<string, JsonValue> {
-    return Object.fromEntries(Object.entries(attrs).map(([name, value]) => [`$.${name}`, value]));
+    return Object.fromEntries(Object.entries(attrs).map(([name, value]) => (value === null ? [NULL_PREFIX + name, true] : [`$.${name}`, value])));
 }
 
 /** Returns the attributes of the start marker of a block. */

@@ -2,7 +2,7 @@
 
 import type { Node } from "prosemirror-model";
 import { ReplaceStep, type Step } from "prosemirror-transform";
-import { blockMarker, cleanText, MARKER, NO_ATTRIBUTES, type Enclosure, type Span } from "../internal/blocks.js";
+import { blockMarker, cleanText, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclosure, type Span } from "../internal/blocks.js";
 import { randomId } from "../internal/hash.js";
 import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
@@ -234,9 +234,15 @@ class Comparison {
         const stored = old.stored!.leaf.block!.marker!;
         const wanted = this.#marker(line, old, true);
         const changed = difference(markerOf(old), markerOf(line));
+        // A null that another writer's value has hidden must not appear when that value is removed.
+        for (const name of Object.keys(stored).filter((key) => key.startsWith(NULL_PREFIX) && !(key in wanted))) {
+            if (`$.${name.slice(NULL_PREFIX.length)}` in changed) {
+                changed[name] = null;
+            }
+        }
         if (old.node.type !== line.node.type) {
             // Attributes that were hidden must not appear in the new type.
-            for (const name of Object.keys(line.node.type.spec.attrs ?? {}).map((attr) => `$.${attr}`)) {
+            for (const name of Object.keys(line.node.type.spec.attrs ?? {}).flatMap((attr) => [`$.${attr}`, NULL_PREFIX + attr])) {
                 if (name in stored && !(name in wanted)) {
                     changed[name] = null;
                 }
@@ -311,7 +317,7 @@ export function write(mirror: Mirror, steps: readonly Step[], doc: Node): { edit
     return attempt(true);
 }
 
-/** Returns the insertions for a whole document. They are the same for equal documents, in all releases. */
+/** Returns the insertions for a whole document. Except for null attributes, they are the same for equal documents in all releases. */
 export function contentsOf(vocabulary: Vocabulary, doc: Node): Edit[] {
     const { lines, units } = unitsOf(vocabulary, doc.content, 0);
     reportUnstorable(vocabulary, doc.content);
