@@ -76,11 +76,13 @@ class TypeScriptSchemaIT {
                 ROOT.resolve("browser/target/module").toAbsolutePath());
         Files.writeString(folder.resolve("package.json"), "{\"type\": \"module\"}");
         TypeScriptSchema.of(TYPE).write(folder.resolve("schema.ts"));
+        TypeScriptSchema.of(TYPE).withFormats().write(folder.resolve("formats.ts"));
         JsonValue repair = RecordCodecs.of(Repair.class).encode(new Repair(Status.DONE, Optional.empty(),
                 Map.of("hull", new Several(List.of(new Leak(2)))), Optional.empty()));
         Files.writeString(folder.resolve("program.ts"), """
                 import { ThalwegClient, Tree } from "thalweg/full";
                 import { configurations, Group, Repair, schema, Task, type Item, type Status } from "./schema.js";
+                import * as marked from "./formats.js";
 
                 const service = ThalwegClient.inMemory();
                 const document = await service.client("Ada").open("plan", schema);
@@ -109,6 +111,13 @@ class TypeScriptSchemaIT {
                 console.log(status, repairs.get("1").kind, Repair.read({ status: "CLOSED", damages: {} }).kind);
                 console.log(JSON.stringify(plan.storedSchema));
                 console.log(JSON.stringify(archive.storedSchema));
+                const other = (await service.client("Ada").open("other", marked.schema)).initialObjects;
+                other.plan.viewWith(marked.configurations.plan).initialize({ items: [] });
+                const same: marked.Repair = repair;
+                other.repairs.set("1", same);
+                const values: readonly marked.Status[] = marked.Task.formats.usual;
+                console.log(values.join(), marked.Repair.formats.due, marked.Leak.formats.litres);
+                console.log(JSON.stringify(other.plan.storedSchema));
                 service.close();
                 """.formatted(repair.toJson()));
 
@@ -116,11 +125,13 @@ class TypeScriptSchemaIT {
                 "--target", "es2022", "--module", "nodenext", "program.ts").folder(folder).run()).isEmpty();
         List<String> lines = ProcessCommand.of("node", "program.js").folder(folder).run().lines().toList();
 
-        assertThat(lines).hasSize(5);
+        assertThat(lines).hasSize(7);
         assertThat(lines.get(0)).startsWith("tree \"plan\" cannot be viewed");
         assertThat(lines.get(1)).isEqualTo("\"status\" in plan.Task allows [string], but not number");
         assertThat(lines.get(2)).isEqualTo("DONE decoded notDecoded");
         assertThat(TreeSchema.read(JsonValue.parse(lines.get(3)))).isEqualTo(PLAN.schema());
         assertThat(TreeSchema.read(JsonValue.parse(lines.get(4)))).isEqualTo(ARCHIVE.schema());
+        assertThat(lines.get(5)).isEqualTo("OPEN,DONE date integer");
+        assertThat(lines.get(6)).isEqualTo(lines.get(3));
     }
 }

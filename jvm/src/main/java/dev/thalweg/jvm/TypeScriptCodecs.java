@@ -7,6 +7,7 @@ import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.Codecs;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -75,15 +76,25 @@ final class TypeScriptCodecs {
         }
         List<String> required = new ArrayList<>();
         List<String> optional = new ArrayList<>();
+        Map<String, Class<?>> values = new LinkedHashMap<>();
         for (int i = 0; i < record.fields().size(); i++) {
             RecordField field = record.fields().get(i);
+            ValueShape shape = record.component(i) instanceof ValueShape.OfCollection list ? list.elements()
+                    : record.component(i);
+            if (shape instanceof ValueShape.OfLeaf<?> leaf) {
+                values.put(field.key(), leaf.leaf().values());
+            }
             (field.optional() ? optional : required)
                     .add(TypeScriptSource.property(field.key()) + ": " + of(record.component(i)));
         }
         String name = source.typeName(record.type().getSimpleName());
-        source.declare("export const " + name + " = Codec.object(" + TypeScriptSource.block(required)
-                + (optional.isEmpty() ? "" : ", " + TypeScriptSource.block(optional)) + ");\nexport type " + name
-                + " = " + source.importedType("TypeOf") + "<typeof " + name + ">;");
+        String codec = "Codec.object(" + TypeScriptSource.block(required)
+                + (optional.isEmpty() ? "" : ", " + TypeScriptSource.block(optional)) + ")";
+        String formats = source.formats(values);
+        // A record can have the name Object.
+        source.declare("export const " + name + " = "
+                + (formats == null ? codec : "globalThis.Object.assign(" + codec + ", { formats: " + formats + " })")
+                + ";\nexport type " + name + " = " + source.importedType("TypeOf") + "<typeof " + name + ">;");
         records.put(record.type(), name);
         return name;
     }

@@ -25,17 +25,19 @@ import java.util.List;
  * }</pre>
  */
 public final class TypeScriptSchema {
-    private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE], such as "
+    private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE] [--formats], such as "
             + "org.example.Board.TYPE page/schema.ts";
 
     private final List<Declarations.Part> parts;
     private final int release;
     private final String module;
+    private final boolean formats;
 
-    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module) {
+    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module, boolean formats) {
         this.release = release;
         this.parts = parts;
         this.module = module;
+        this.formats = formats;
     }
 
     /**
@@ -49,12 +51,21 @@ public final class TypeScriptSchema {
             throw new IllegalArgumentException("the type has only a ContainerSchema: declare its parts with "
                     + "DocumentType.of(parts -> ...)");
         }
-        return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full");
+        return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full", false);
     }
 
     /** Returns a copy that imports another module. It must be that of the page's client, such as {@code thalweg}. */
     public TypeScriptSchema importing(String module) {
-        return new TypeScriptSchema(parts, release, module);
+        return new TypeScriptSchema(parts, release, module, formats);
+    }
+
+    /**
+     * Returns a copy whose module also tells at run time what strings and numbers stand for. It exports an array with the
+     * values of each enum. Each class and codec of a record has the member {@code formats}, which marks its enums, dates,
+     * decimals and integers, and which {@code thalweg/forms} uses. The stored schemas stay the same.
+     */
+    public TypeScriptSchema withFormats() {
+        return new TypeScriptSchema(parts, release, module, true);
     }
 
     /**
@@ -63,7 +74,7 @@ public final class TypeScriptSchema {
      * @throws IllegalArgumentException if a part is a data structure that JavaScript does not have
      */
     public String text() {
-        TypeScriptSource source = new TypeScriptSource();
+        TypeScriptSource source = new TypeScriptSource(formats);
         TypeScriptCodecs codecs = new TypeScriptCodecs(source);
         TypeScriptTrees trees = new TypeScriptTrees(source, release > 0);
         List<String> objects = new ArrayList<>();
@@ -143,15 +154,19 @@ public final class TypeScriptSchema {
      * Writes the module of a type that a static field holds. The field can be private.
      *
      * @param arguments the class and the field, such as {@code org.example.Board.TYPE}; the file; and optionally the
-     *                  {@linkplain #importing module to import}
+     *                  {@linkplain #importing module to import}, and {@code --formats} for {@link #withFormats}
      * @throws IllegalArgumentException if there is no such field
      */
     public static void main(String... arguments) throws IOException {
-        if (arguments.length < 2 || arguments.length > 3 || arguments[0].indexOf('.') < 0) {
+        List<String> values = new ArrayList<>(List.of(arguments));
+        boolean formats = values.remove("--formats");
+        if (values.size() < 2 || values.size() > 3 || values.get(0).indexOf('.') < 0
+                || values.stream().anyMatch(value -> value.startsWith("--"))) {
             throw new IllegalArgumentException(USAGE + ", but were " + List.of(arguments));
         }
-        TypeScriptSchema schema = of(constant(arguments[0]));
-        (arguments.length == 3 ? schema.importing(arguments[2]) : schema).write(Path.of(arguments[1]));
+        TypeScriptSchema schema = of(constant(values.get(0)));
+        schema = formats ? schema.withFormats() : schema;
+        (values.size() == 3 ? schema.importing(values.get(2)) : schema).write(Path.of(values.get(1)));
     }
 
     private static DocumentType<?> constant(String name) {

@@ -1,6 +1,17 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.json.JsonValue;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The imports, names and declarations of a generated TypeScript module. */
 final class TypeScriptSource {
@@ -19,11 +31,25 @@ final class TypeScriptSource {
     private static final Pattern IMPORTABLE = Pattern.compile("Shared(Map|Directory|Cell|Counter|Claims|PnCounter"
             + "|GCounter|GSet|TwoPhaseSet|OrSet|CounterMap|RegisterMap|String|Matrix|Tree)|Consensus(Queue"
             + "|RegisterCollection)|TaskManager|PactMap|Codec|TypeOf|LeafSchema|SchemaFactory|TreeViewConfiguration");
+    /* The names are those of the type Format of thalweg/forms. */
+    private static final Map<Class<?>, String> FORMATS = Map.ofEntries(Map.entry(BigDecimal.class, "decimal"),
+            Map.entry(LocalDate.class, "date"), Map.entry(LocalTime.class, "time"),
+            Map.entry(LocalDateTime.class, "datetime"), Map.entry(YearMonth.class, "month"),
+            Map.entry(Instant.class, "instant"), Map.entry(OffsetDateTime.class, "instant"),
+            Map.entry(ZonedDateTime.class, "instant"));
+    private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
+            BigInteger.class, Year.class);
 
+    private final boolean formats;
     private final Set<String> imports = new TreeSet<>();
     private final Set<String> names = new HashSet<>();
     private final Map<Class<?>, String> unions = new HashMap<>();
     private final List<String> declarations = new ArrayList<>();
+
+    /** @param formats see {@link TypeScriptSchema#withFormats} */
+    TypeScriptSource(boolean formats) {
+        this.formats = formats;
+    }
 
     /** Imports a value, and returns its name. */
     String imported(String name) {
@@ -53,9 +79,30 @@ final class TypeScriptSource {
     String union(Class<?> type, List<String> members) {
         return unions.computeIfAbsent(type, absent -> {
             String name = typeName(type.getSimpleName());
-            declare("export type " + name + " = " + (members.isEmpty() ? "never" : String.join(" | ", members)) + ";");
+            declare("export type " + name + " = " + (members.isEmpty() ? "never" : String.join(" | ", members)) + ";"
+                    + (formats && type.isEnum()
+                            ? "\nexport const " + name + " = [" + String.join(", ", members) + "] as const;" : ""));
             return name;
         });
+    }
+
+    /**
+     * Returns the expression for the member {@code formats} of a record, or null if it has none.
+     *
+     * @param fields the classes of values by property. The unions of their enums are declared already
+     */
+    @Nullable
+    String formats(Map<String, Class<?>> fields) {
+        List<String> members = new ArrayList<>();
+        fields.forEach((property, type) -> {
+            String format = INTEGERS.contains(MethodType.methodType(type).wrap().returnType()) ? "integer"
+                    : FORMATS.get(type);
+            String value = format != null ? quoted(format) : type.isEnum() ? unions.get(type) : null;
+            if (value != null) {
+                members.add(property(property) + ": " + value);
+            }
+        });
+        return formats && !members.isEmpty() ? block(members) + " as const" : null;
     }
 
     /** Returns the literals of an enum's constants, as they are stored. */

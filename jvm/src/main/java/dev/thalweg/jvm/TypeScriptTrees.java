@@ -12,6 +12,7 @@ import dev.thalweg.schema.internal.Declarations.Composition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,12 +118,16 @@ final class TypeScriptTrees {
         String declared = source.typeName(unnamed ? describe(type)
                 : of(type).values().isRecord() ? of(type).values().getSimpleName() : local);
         classes.put(name, declared);
-        String contents = node instanceof NodeSchema.ObjectNode object ? fields(of(type), object, factory, recursive)
+        Map<String, Class<?>> values = new LinkedHashMap<>();
+        String contents = node instanceof NodeSchema.ObjectNode object
+                ? fields(of(type), object, factory, recursive, values)
                 : allowed(of(type).children().get(0), factory, recursive);
+        String formats = source.formats(values);
         source.declare("export class " + declared + " extends " + method + (recursive ? "Recursive(" : "(")
                 + TypeScriptSource.quoted(local) + ", " + contents
                 + (tolerant && node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
-                + ") {}");
+                + ") {"
+                + (formats == null ? "" : "\n" + ("static readonly formats = " + formats + ";").indent(4)) + "}");
         return declared;
     }
 
@@ -133,7 +138,9 @@ final class TypeScriptTrees {
                 + values.getSimpleName();
     }
 
-    private String fields(Composition type, NodeSchema.ObjectNode object, String factory, boolean recursive) {
+    /* Adds the class of each property to `values`: that of the elements for a list. */
+    private String fields(Composition type, NodeSchema.ObjectNode object, String factory, boolean recursive,
+            Map<String, Class<?>> values) {
         Map<String, String> properties = new HashMap<>();
         if (type.values().isRecord()) {
             new RecordClass<>(type.values()).fields()
@@ -146,7 +153,9 @@ final class TypeScriptTrees {
             // An identifier has no options, so its property is its key.
             String property = derived && field.kind() != FieldSchema.Kind.IDENTIFIER
                     ? properties.getOrDefault(key, key) : key;
-            String types = allowed(type.children().get(members.size()), factory, recursive);
+            TreeType<?> child = type.children().get(members.size());
+            values.put(property, of(of(child).values() == List.class ? of(child).children().get(0) : child).values());
+            String types = allowed(child, factory, recursive);
             String options = property.equals(key) ? "" : ", { key: " + TypeScriptSource.quoted(key) + " }";
             String call = (recursive ? "Recursive(" : "(") + types + options + ")";
             members.add(TypeScriptSource.property(property) + ": " + switch (field.kind()) {

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.jvm.tree.StoredKey;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +68,32 @@ class TypeScriptSchemaTest {
         assertThat(TypeScriptSchema.of(TYPE.release(1)).text())
                 .containsOnlyOnce("    notes: sf.array(sf.string),\n}, { allowUnknownOptionalFields: true }) {}");
         assertThat(TypeScriptSchema.of(TYPE).text()).doesNotContain("allowUnknownOptionalFields");
+    }
+
+    @Test
+    void formatsAreAnOption() throws Exception {
+        record Offer(List<Status> history, Optional<LocalDate> until, @StoredKey("p") BigDecimal price, long units,
+                double weight) {}
+        TypeScriptSchema schema = TypeScriptSchema.of(DocumentType.of(parts -> List.of(
+                parts.tree("offer", TreeTypes.of("app", Offer.class)), parts.cell("old", RecordCodecs.of(Offer.class)))));
+
+        assertThat(schema.text()).doesNotContain("formats", "as const");
+        assertThat(schema.withFormats().importing("thalweg").text()).contains(
+                "export const Status = [\"OPEN\", \"DONE\"] as const;", """
+                            static readonly formats = {
+                                history: Status,
+                                until: "date",
+                                price: "decimal",
+                                units: "integer",
+                            } as const;
+                        }
+                        """, "{ formats: {\n    history: Status,\n    until: \"date\",\n    p: \"decimal\",");
+
+        Path file = folder.resolve("schema.ts");
+        TypeScriptSchema.main(getClass().getName() + ".TYPE", file.toString(), "--formats");
+        TypeScriptSchema.of(TYPE).withFormats().check(file);
+        assertThatThrownBy(() -> TypeScriptSchema.main(getClass().getName() + ".TYPE", file.toString(), "--format"))
+                .hasMessageContaining("[--formats]");
     }
 
     @Test
