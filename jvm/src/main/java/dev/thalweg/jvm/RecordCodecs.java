@@ -81,10 +81,10 @@ public final class RecordCodecs {
         if (type == JsonValue.class || type == JsonObject.class || type == JsonArray.class) {
             return new ValueShape.OfJson(type);
         }
-        if (type.isRecord()) {
+        if (RecordClass.isRecord(type)) {
             return ofRecord(type);
         }
-        if (type.isInterface() && type.isSealed()) {
+        if (RecordClass.isUnion(type)) {
             return ofSealed(type);
         }
         throw unsupported(type, where);

@@ -116,7 +116,7 @@ final class TypeScriptTrees {
             return method + "(" + allowed(of(type).children().get(0), factory, false) + ")";
         }
         String declared = source.typeName(unnamed ? describe(type)
-                : of(type).values().isRecord() ? of(type).values().getSimpleName() : local);
+                : RecordClass.isRecord(of(type).values()) ? of(type).values().getSimpleName() : local);
         classes.put(name, declared);
         Map<String, Class<?>> values = new LinkedHashMap<>();
         String contents = node instanceof NodeSchema.ObjectNode object
@@ -142,9 +142,9 @@ final class TypeScriptTrees {
     private String fields(Composition type, NodeSchema.ObjectNode object, String factory, boolean recursive,
             Map<String, Class<?>> values) {
         Map<String, String> properties = new HashMap<>();
-        if (type.values().isRecord()) {
+        if (RecordClass.isRecord(type.values())) {
             new RecordClass<>(type.values()).fields()
-                    .forEach(field -> properties.put(field.key(), field.component().getName()));
+                    .forEach(field -> properties.put(field.key(), field.name()));
         }
         // A type that was composed by hand may have other fields than its record.
         boolean derived = properties.keySet().equals(object.fields().keySet());

@@ -6,7 +6,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.internal.RecordField;
 import dev.thalweg.schema.internal.Matching;
 import dev.thalweg.schema.internal.ValuePart;
@@ -86,7 +85,7 @@ final class ValueUpdate {
         for (int i = 0; i < record.fields().size(); i++) {
             RecordField field = record.fields().get(i);
             JsonValue member = json.get(field.key());
-            if (field.component().isAnnotationPresent(Identifier.class)) {
+            if (field.identifier()) {
                 part.identifier = field.key();
             }
             if (member != null) {

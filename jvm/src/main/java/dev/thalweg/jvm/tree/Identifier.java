@@ -9,5 +9,5 @@ import java.lang.annotation.Target;
 /** Marks a string that never changes, like Fluid's {@code identifier}. A new node gets a UUID if its value is null. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface Identifier {}

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * magnitude. {@code boolean} and {@link Handle} are leaves, too, and {@link JsonValue} is any leaf.
  * <li>A component is an optional field if it is an {@code Optional} or has an annotation named {@code Nullable}. See also
  * {@link Identifier} and {@link StoredKey}.
+ * <li>A data class of Kotlin counts as a record. Its nullable properties are optional fields.
  * </ul>
  */
 public final class TreeTypes {
@@ -74,10 +75,10 @@ public final class TreeTypes {
         if (leaf != null) {
             return TreeType.leaf(leaf.values(), leaf.codec(), leaf.treeType());
         }
-        if (values.isRecord()) {
+        if (RecordClass.isRecord(values)) {
             return (TreeType<T>) records.computeIfAbsent(List.of(scope, values), key -> ofRecord(scope, values));
         }
-        if (values.isInterface() && values.isSealed()) {
+        if (RecordClass.isUnion(values)) {
             List<TreeType<? extends T>> types = new ArrayList<>();
             RecordClass.implementations(values).forEach(each -> types.add(ofClass(scope, each, values.getName())));
             return TreeType.oneOf(values, types);
@@ -109,8 +110,8 @@ public final class TreeTypes {
     @SuppressWarnings("NullAway") // A required field rejects null itself.
     private <R> Function<TreeNode, @Nullable Object> declare(String scope, TreeType.Fields<R> fields,
             RecordField field, Function<R, @Nullable Object> getter) {
-        if (field.component().isAnnotationPresent(Identifier.class)) {
-            if (field.component().getType() != String.class) {
+        if (field.identifier()) {
+            if (field.accessor().getReturnType() != String.class) {
                 throw new IllegalArgumentException("the identifier " + field.where() + " must be a String");
             }
             return fields.identifier(field.key(), value -> (String) getter.apply(value))::apply;

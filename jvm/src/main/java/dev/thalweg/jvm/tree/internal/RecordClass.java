@@ -4,23 +4,23 @@ import dev.thalweg.jvm.tree.TypeName;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and creates the instances of a record by reflection. The record need not be public.
+ * Reads and creates the instances of a record or of a Kotlin data class by reflection. It need not be public.
  *
  * @param <R> the record
  */
 public final class RecordClass<R> {
     private final List<RecordField> fields;
-    private final List<Method> accessors = new ArrayList<>();
     private final Constructor<R> constructor;
 
     /**
@@ -30,18 +30,18 @@ public final class RecordClass<R> {
      *                                  the same key
      */
     public RecordClass(Class<R> type) {
-        if (!type.isRecord()) {
+        if (!isRecord(type)) {
             throw new IllegalArgumentException(type.getName() + " is not a record");
         }
-        List<RecordComponent> components = List.of(type.getRecordComponents());
-        fields = components.stream().map(RecordField::of).toList();
+        fields = type.isRecord() ? Stream.of(type.getRecordComponents()).map(RecordField::of).toList()
+                : properties(type);
+        List<Method> accessors = fields.stream().map(RecordField::accessor).toList();
         try {
             constructor = type.getDeclaredConstructor(
-                    components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+                    accessors.stream().map(Method::getReturnType).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException(type.getName() + " has no canonical constructor", e);
         }
-        components.forEach(component -> accessors.add(component.getAccessor()));
         if (!constructor.trySetAccessible() || !accessors.stream().allMatch(Method::trySetAccessible)) {
             throw new IllegalArgumentException(type.getName() + " is not accessible: add \"opens "
                     + type.getPackageName() + " to dev.thalweg.jvm;\" to " + type.getModule());
@@ -55,11 +55,31 @@ public final class RecordClass<R> {
         }
     }
 
-    /** Returns the subtypes of a sealed type that are not sealed interfaces themselves, each once. */
+    private static List<RecordField> properties(Class<?> type) {
+        List<Method> accessors = KotlinProperties.accessors(type);
+        List<KotlinProperties.Property> properties = KotlinProperties.read(type);
+        if (properties.size() < accessors.size()) {
+            throw new IllegalArgumentException(type.getName() + " is not a data class");
+        }
+        return IntStream.range(0, accessors.size()).mapToObj(i -> RecordField.of(properties.get(i), accessors.get(i)))
+                .toList();
+    }
+
+    /** Returns whether a class is a record or a data class of Kotlin. */
+    public static boolean isRecord(Class<?> type) {
+        return type.isRecord() || KotlinProperties.isDataClass(type);
+    }
+
+    /** Returns whether a type is a sealed interface or a sealed abstract class, such as Kotlin's. */
+    public static boolean isUnion(Class<?> type) {
+        return type.isSealed() && Modifier.isAbstract(type.getModifiers()) && !type.isEnum();
+    }
+
+    /** Returns the subtypes of a sealed type that are not {@linkplain #isUnion unions} themselves, each once. */
     public static <T> Set<Class<? extends T>> implementations(Class<T> sealed) {
         Set<Class<? extends T>> found = new LinkedHashSet<>();
         for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-            if (permitted.isInterface() && permitted.isSealed()) {
+            if (isUnion(permitted)) {
                 found.addAll(implementations(permitted.asSubclass(sealed)));
             } else {
                 found.add(permitted.asSubclass(sealed));
@@ -82,7 +102,7 @@ public final class RecordClass<R> {
     /** Returns the stored value of a component: the content of an {@code Optional}, and null if there is none. */
     public @Nullable Object get(R instance, int component) {
         try {
-            Object value = accessors.get(component).invoke(instance);
+            Object value = fields.get(component).accessor().invoke(instance);
             return value instanceof Optional<?> optional ? optional.orElse(null) : value;
         } catch (ReflectiveOperationException e) {
             throw unchecked(e);
@@ -92,7 +112,7 @@ public final class RecordClass<R> {
     /** Returns a new instance from stored values, which it may change. Throws what the constructor throws. */
     public R create(@Nullable Object[] values) {
         for (int i = 0; i < values.length; i++) {
-            if (fields.get(i).component().getType() == Optional.class) {
+            if (fields.get(i).accessor().getReturnType() == Optional.class) {
                 values[i] = Optional.ofNullable(values[i]);
             }
         }
