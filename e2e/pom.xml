@@ -101,13 +101,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- KotlinIT starts it as a process. -->
-      <groupId>org.jetbrains.kotlin</groupId>
-      <artifactId>kotlin-compiler-embeddable</artifactId>
-      <version>2.2.21</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
       <scope>test</scope>

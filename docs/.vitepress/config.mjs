@@ -17,6 +17,9 @@ const sidebar = [
       page("Java", "java"),
       page("JavaScript", "javascript"),
       page("React", "react"),
+      page("Vue and Angular", "vue-and-angular"),
+      page("Forms", "forms"),
+      page("Kotlin", "kotlin"),
     ], false),
     section("Data structures", [
       page("SharedTree", "data/tree"),

@@ -1,8 +1,10 @@
 "use client";
 // The threads of a text in React.
 
-import { useCallback, useMemo, useSyncExternalStore } from "react";
-import { Comments, type CommentsOptions, type Thread } from "./index.js";
+import { useMemo } from "react";
+import { useStore } from "../react/values.js";
+import type { Comments, CommentsOptions, Thread } from "./index.js";
+import { threadsStore } from "./threads.js";
 
 /**
  * Returns the threads of a text, and renders the component again when they or the right to comment change. Typing does not
@@ -10,12 +12,5 @@ import { Comments, type CommentsOptions, type Thread } from "./index.js";
  */
 export function useComments(options: CommentsOptions): { readonly comments: Comments; readonly threads: readonly Thread[]; readonly canComment: boolean } {
     const { container, text, user, part } = options;
-    const comments = useMemo(() => new Comments(options), [container, text, user?.id, user?.name, part]);
-    const subscribe = useCallback((render: () => void) => comments.on("changed", render), [comments]);
-    const [readThreads, readRight] = [() => comments.threads(), () => comments.canComment];
-    return {
-        comments,
-        threads: useSyncExternalStore(subscribe, readThreads, readThreads),
-        canComment: useSyncExternalStore(subscribe, readRight, readRight),
-    };
+    return useStore(useMemo(() => threadsStore(options), [container, text, user?.id, user?.name, part]));
 }

@@ -1,10 +1,9 @@
 import {
     createContext, createElement, Fragment, Suspense, useCallback, useContext, useSyncExternalStore, type ReactElement, type ReactNode,
 } from "react";
-import type { Edit, Session, TextDocument, TextOptions } from "../thalweg-local.js";
-import type { Container, ContainerSchema, OpenOptions, ThalwegClient } from "../thalweg.js";
-import { Cache, type Opener } from "./cache.js";
-import { recordClosing, recordReplacement } from "./status.js";
+import { documentRequest, textRequest, type DocumentOptions, type OpenText, type Request } from "../stores/documents.js";
+import type { TextOptions } from "../thalweg-local.js";
+import type { Container, ContainerSchema, ThalwegClient } from "../thalweg.js";
 
 const ClientContext = createContext<ThalwegClient | undefined>(undefined);
 
@@ -38,7 +37,7 @@ export function ClientSuspense(props: { readonly fallback?: ReactNode; readonly 
         : createElement(Fragment, null, props.fallback);
 }
 
-function useCached<T>(cache: Cache<T>, key: string, opener: Opener<T>): T {
+function useCached<T>({ cache, key, opener }: Request<T>): T {
     if (!useIsClient()) {
         // A server would keep a connection for each request, and could share a document between users.
         throw new Error("Thalweg opens documents only in the client: put this component inside <ClientSuspense>");
@@ -50,52 +49,18 @@ function useCached<T>(cache: Cache<T>, key: string, opener: Opener<T>): T {
     return entry.read();
 }
 
-/** A cache for each client or token provider, so that users never share a document. */
-function cacheOf<T>(caches: WeakMap<object, Cache<T>>, owner: object): Cache<T> {
-    const cache = caches.get(owner) ?? new Cache<T>();
-    caches.set(owner, cache);
-    return cache;
-}
-
-const containers = new WeakMap<object, Cache<Container>>();
-
-export type DocumentOptions<S extends ContainerSchema> = Omit<OpenOptions<S>, "signal">;
+const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <ThalwegProvider> with a client above it")) };
 
 /**
  * Opens or creates a service document, and suspends until it is open. Components that pass the same id and store share it,
  * with the schema and options of the first. It is closed when none of them is left and its edits are sent.
  *
- * If the document must be loaded again, the component renders with the new container: see {@link Status.replaced}. If it
+ * If the document must be loaded again, the component renders with the new container: see `Status.replaced`. If it
  * cannot be opened, the error goes to the nearest error boundary.
  */
 export function useDocument<S extends ContainerSchema>(id: string, schema: S, options: DocumentOptions<S> = {}): Container<S> {
-    const client = useContext(ClientContext);
-    return useCached(cacheOf(containers, client ?? ClientContext), JSON.stringify([id, options.store]), {
-        async open(replace) {
-            if (!client) {
-                throw new Error("useDocument needs a <ThalwegProvider> with a client above it");
-            }
-            const follow = (document: Container): Container => {
-                recordClosing(document);
-                document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
-                    recordReplacement(container, { previous: document, cause, unsentEdits });
-                    replace(follow(container));
-                });
-                return document;
-            };
-            return follow(await client.open(id, schema, options));
-        },
-        connection: (document) => document,
-        isClosed: (document) => document.disposed,
-    }) as Container<S>;
+    return useCached(documentRequest(useContext(ClientContext) ?? NO_CLIENT, id, schema, options)) as Container<S>;
 }
-
-interface OpenText {
-    readonly text: TextDocument;
-    readonly session: Session<Edit>;
-}
-
-const texts = new WeakMap<object, Cache<OpenText>>();
 
 /**
  * Like {@link useDocument}, for a local-first text. It needs no provider, and loads `thalweg/local` when it is first used.
@@ -103,14 +68,5 @@ const texts = new WeakMap<object, Cache<OpenText>>();
  * @param options those of `openText`. Create the `tokenProvider` outside of rendering: another one opens the text again
  */
 export function useText(name: string, options: Omit<TextOptions, "signal">): OpenText {
-    const key = JSON.stringify([name, options.url, options.tenant, options.store]);
-    return useCached(cacheOf(texts, options.tokenProvider), key, {
-        async open() {
-            const opened = await (await import("../thalweg-local.js")).openText(name, options);
-            recordClosing(opened.session);
-            return opened;
-        },
-        connection: ({ session }) => session,
-        isClosed: ({ session }) => session.state === "closed",
-    });
+    return useCached(textRequest(name, options));
 }

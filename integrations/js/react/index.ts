@@ -1,8 +1,10 @@
 "use client";
 // Hooks for React 18 and 19. They work with the objects of both `thalweg` and `thalweg/full`.
 
-export { ClientSuspense, ThalwegProvider, useClient, useDocument, useText, type DocumentOptions } from "./documents.js";
+export type { DocumentOptions, OtherValue, Status, ValueSource } from "../stores/index.js";
+export { ClientSuspense, ThalwegProvider, useClient, useDocument, useText } from "./documents.js";
+export { useForm, useInput } from "./forms.js";
 export { useBlobUrl, useStructure } from "./handles.js";
-export { usePresence, type OtherValue } from "./presence.js";
-export { useStatus, type Status } from "./status.js";
-export { useTree, useValue, type ValueSource } from "./values.js";
+export { usePresence } from "./presence.js";
+export { useStatus } from "./status.js";
+export { useTree, useValue } from "./values.js";

@@ -1,117 +1,7 @@
 import { useMemo } from "react";
-import type { Session } from "../thalweg-local.js";
-import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
-import { all, Observed, useObserved, watch, type ValueSource } from "./values.js";
-
-/** The state of a document's connection and edits. */
-export interface Status {
-    readonly connectionState: ConnectionState;
-    /** Whether there are edits that the service has not acknowledged. */
-    readonly dirty: boolean;
-    /** Whether all edits would survive a reload: the service has them, or the store while there is no connection. */
-    readonly stored: boolean;
-    readonly readOnly: boolean;
-    /** Whether the document is locked. If it is also `readOnly` and `dirty`, it differs from the locked one. */
-    readonly locked?: boolean;
-    /** The latest edit that the service has rejected. Each rejection is a new object. See `Container.onRejectedEdit`. */
-    readonly rejected?: RejectedEdit | undefined;
-    /** The edit that the service defers, while it waits. See `Container.onDeferredEdit`. */
-    readonly deferred?: DeferredEdit | undefined;
-    /** Why the document was closed, for example with the status 403 after access was withdrawn. */
-    readonly closed: { readonly status: number; readonly reason: string } | undefined;
-    /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
-    readonly replaced: {
-        /** The closed container, which can still be read. */
-        readonly previous: Container;
-        readonly cause: "outdated" | "restored" | "recreated";
-        /** The edits that are missing in the new container, including those of earlier replacements. */
-        readonly unsentEdits: readonly UnsentEdit[];
-    } | undefined;
-}
-
-type Link = Container | Session<unknown>;
-/** The result of `useText`, `openText`, `openTables` or `openList`. */
-type LocalFirst = { readonly session: Session<unknown> }
-    & ({ readonly text: ValueSource } | { readonly tables: ValueSource } | { readonly list: ValueSource });
-
-// Documents report these only as events, which may come before a component asks.
-const closings = new WeakMap<Link, NonNullable<Status["closed"]>>();
-const replacements = new WeakMap<Link, NonNullable<Status["replaced"]>>();
-const rejections = new WeakMap<Link, RejectedEdit>();
-
-export function recordClosing(link: Link): () => void {
-    return "state" in link
-        ? link.on("failed", ({ status, message, retryable }) => retryable || closings.set(link, { status, reason: message }))
-        : link.on("closed", ({ status, reason }) => closings.set(link, { status, reason }));
-}
-
-export function recordReplacement(container: Container, replaced: NonNullable<Status["replaced"]>): void {
-    const earlier = replacements.get(replaced.previous)?.unsentEdits ?? [];
-    // Otherwise the latest container would keep all earlier ones in memory.
-    replacements.delete(replaced.previous);
-    replacements.set(container, { ...replaced, unsentEdits: [...earlier, ...replaced.unsentEdits] });
-}
-
-/** @param contents emits `changed` after edits */
-function observe(link: Link, contents: ValueSource): [Observed<Status>, () => Status] {
-    let edits = 0;
-    let storedEdits = -1;
-    let deferred: DeferredEdit | undefined;
-    const observed = new Observed<Status>((changed) => {
-        const waits = new AbortController();
-        let syncing = false;
-        let storing = -1;
-        const update = () => {
-            const state = link.connectionState;
-            // A session has no event for acknowledgements.
-            if (link.dirty && !syncing && state === "connected" && contents !== link) {
-                syncing = true;
-                link.synced(waits).then(() => {
-                    syncing = false;
-                    update();
-                }, () => (syncing = false));
-            }
-            // With a connection, waiting for the store would cause a write for each keystroke.
-            if (link.dirty && storing !== edits && state !== "connected") {
-                const covered = storing = edits;
-                link.stored(waits).then(() => {
-                    storedEdits = Math.max(storedEdits, covered);
-                    changed();
-                }, () => storing === covered && (storing = -1));
-            }
-            changed();
-        };
-        const edited = () => {
-            edits++;
-            // A session learns of an edit after the listeners of its contents.
-            queueMicrotask(() => waits.signal.aborted || update());
-        };
-        const emitter = ("collaborative" in contents ? contents.collaborative() : contents) as Pick<Container, "on">;
-        edited();
-        const stopRejections = "onRejectedEdit" in link ? link.onRejectedEdit((rejected) => {
-            // Plain objects are compared by their contents, but the same edit can be rejected twice.
-            rejections.set(link, Object.assign(Object.create(null) as object, rejected));
-            changed();
-        }) : undefined;
-        deferred = undefined;
-        const stopDeferrals = "onDeferredEdit" in link ? link.onDeferredEdit((edit) => {
-            deferred = edit;
-            changed();
-        }) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, emitter.on("changed", edited), watch(link, update), () => waits.abort());
-    });
-    return [observed, () => ({
-        connectionState: link.connectionState,
-        dirty: link.dirty,
-        stored: !link.dirty || storedEdits === edits,
-        readOnly: link.readOnly,
-        locked: "locked" in link && link.locked,
-        rejected: rejections.get(link),
-        deferred,
-        closed: link.connectionState === "closed" ? closings.get(link) : undefined,
-        replaced: replacements.get(link),
-    })];
-}
+import { linkAndContents, statusStore, type LocalFirst, type Status } from "../stores/status.js";
+import type { Container } from "../thalweg.js";
+import { useStore } from "./values.js";
 
 /**
  * Returns the status of a document, and renders the component again when it changes.
@@ -119,8 +9,5 @@ function observe(link: Link, contents: ValueSource): [Observed<Status>, () => St
  * @param document a container, or the result of `useText`, `openText`, `openTables` or `openList`
  */
 export function useStatus(document: Container | LocalFirst): Status {
-    const link = "session" in document ? document.session : document;
-    const contents = "text" in document ? document.text : "tables" in document ? document.tables
-        : "list" in document ? document.list : document;
-    return useObserved(...useMemo(() => observe(link, contents), [link, contents]));
+    return useStore(useMemo(() => statusStore(document), linkAndContents(document)));
 }

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,17 +58,21 @@ class KotlinIT {
 
     @Test
     void dataClassesAreTreeAndValueTypes() throws IOException {
+        Path compiler = Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(each -> Path.of(each, "kotlinc"))
+                .filter(Files::isExecutable).findFirst()
+                .orElseGet(() -> Assumptions.abort("this test needs kotlinc 2 or newer on the PATH"));
         DocumentedProgram guide = DocumentedProgram.in("kotlin").getFirst();
         Files.writeString(folder.resolve("Guide.kt"), guide.text());
         Files.writeString(folder.resolve("Details.kt"), DETAILS);
-        String all = System.getProperty("java.class.path");
         // The programs get neither Kotlin's library for reflection nor the other libraries of the tests.
-        String libraries = Stream.of(all.split(File.pathSeparator))
-                .filter(entry -> entry.matches(".*(kotlin-stdlib-[0-9]|jspecify|slf4j-api|[/\\\\]target[/\\\\]).*"))
+        String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> entry.matches(".*(jspecify|slf4j-api|[/\\\\]target[/\\\\]).*"))
                 .collect(Collectors.joining(File.pathSeparator));
-        java(all, "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "21", "-cp",
-                libraries, "-d", "classes", "Guide.kt", "Details.kt");
-        String path = "classes" + File.pathSeparator + libraries;
+        ProcessCommand.of(compiler.toString(), "-J-XX:TieredStopAtLevel=1", "-include-runtime", "-no-reflect",
+                "-jvm-target", "21", "-cp", libraries, "-d", "programs.jar", "Guide.kt", "Details.kt")
+                .environment(Map.of("JAVA_HOME", System.getProperty("java.home"))).folder(folder)
+                .limit(Duration.ofMinutes(10)).run();
+        String path = "programs.jar" + File.pathSeparator + libraries;
 
         assertThat(java(path, "GuideKt").lines().filter(line -> !line.startsWith("SLF4J"))).isNotEmpty()
                 .containsExactlyElementsOf(guide.printed());
@@ -81,9 +87,7 @@ class KotlinIT {
                 "id: sf.identifier", "top: sf.optional(");
     }
 
-    private String java(String classPath, String... arguments) throws IOException {
-        List<String> options = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath);
-        return ProcessCommand.java(Stream.concat(options.stream(), Stream.of(arguments)).toList()).folder(folder)
-                .limit(Duration.ofMinutes(5)).run();
+    private String java(String classPath, String main) throws IOException {
+        return ProcessCommand.java(List.of("-cp", classPath, main)).folder(folder).limit(Duration.ofMinutes(5)).run();
     }
 }

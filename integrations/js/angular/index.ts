@@ -1,0 +1,166 @@
+// Signals for Angular 19 and later. Call the functions in an injection context, such as the initializer of a field. An argument
+// that can change is a signal or a function. While it is undefined, so is the result.
+
+import { computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
+import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import {
+    blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
+    type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
+} from "../stores/index.js";
+import { OwnPresence } from "../stores/presence.js";
+import type { LocalFirst } from "../stores/status.js";
+import { selectionStore, type Equal, type Select } from "../stores/values.js";
+import type { TextOptions } from "../thalweg-local.js";
+import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
+import type { Container, ContainerSchema, Handle, JsonValue, Structure, ThalwegClient } from "../thalweg.js";
+import { injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
+
+export type { BlobUrl, DocumentOptions, MaybeSignal, OpenText, OtherValue, Status, ValueSource };
+
+const CLIENT = new InjectionToken<ThalwegClient>("ThalwegClient");
+
+/**
+ * Provides the client of {@link injectDocument}, for an application, a route or a component.
+ *
+ * @param client or a function that creates it, which may call `inject`
+ */
+export function provideThalweg(client: ThalwegClient | (() => ThalwegClient)): Provider {
+    return { provide: CLIENT, useFactory: typeof client === "function" ? client : () => client };
+}
+
+/** Returns the provided client, for example for its `history`. Throws if there is none. */
+export function injectClient(): ThalwegClient {
+    const client = inject(CLIENT, { optional: true });
+    if (!client) {
+        throw new Error("Thalweg needs a client: add provideThalweg(client) to the providers");
+    }
+    return client;
+}
+
+/** A document, and why it cannot be opened. Both are undefined while it opens. */
+export interface DocumentSignals<T> {
+    readonly document: Signal<T | undefined>;
+    readonly error: Signal<unknown>;
+}
+
+function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: string) => Store<Opening<T>>): DocumentSignals<T> {
+    const opening = injectStore(id, storeFor);
+    return { document: computed(() => opening()?.document), error: computed(() => opening()?.error) };
+}
+
+/**
+ * Opens or creates a service document, but not on a server. Components that pass the same id and store share it, with the schema
+ * and options of the first. It is closed when none of them is left and its edits are sent. If it must be loaded again,
+ * `document` gets the new container.
+ */
+export function injectDocument<S extends ContainerSchema>(
+    id: MaybeSignal<string | undefined>, schema: S, options: DocumentOptions<S> = {},
+): DocumentSignals<Container<S>> {
+    const client = injectClient();
+    return injectOpening(id, (each) => documentStore(client, each, schema, options));
+}
+
+/** Like {@link injectDocument}, for a local-first text. It needs no provider. The options are those of `openText`. */
+export function injectText(name: MaybeSignal<string | undefined>, options: Omit<TextOptions, "signal">): DocumentSignals<OpenText> {
+    return injectOpening(name, (each) => textStore(each, options));
+}
+
+/** Returns the elements of an array node. They change when some are inserted, removed or moved, not when edited. */
+export function injectValue<A extends (TreeNode & readonly unknown[]) | undefined>(
+    array: MaybeSignal<A>): Signal<readonly NonNullable<A>[number][] | Missing<A>>;
+/**
+ * Returns what a function reads from a source.
+ *
+ * @param select must not edit, and may read signals. Return what is shown: a node or data structure in the result is compared
+ *     by identity
+ * @param equal by default, plain arrays and objects are compared by their contents
+ */
+export function injectValue<S extends ValueSource | undefined, T>(
+    source: MaybeSignal<S>, select: (source: NonNullable<S>) => T, equal?: (one: T, other: T) => boolean): Signal<T | Missing<S>>;
+export function injectValue(source: MaybeSignal<ValueSource | undefined>, select?: Select, equal?: Equal): Signal<unknown> {
+    return injectStore(source, (each) => selectionStore(each, select, equal));
+}
+
+/** Returns the root of a tree. A document with an older schema is shown as it is, and upgraded with the first edit. */
+export function injectTree<T extends SharedTree | undefined, S>(
+    tree: MaybeSignal<T>, configuration: TreeViewConfiguration<S>,
+): Signal<NodeFromSchema<S> | Missing<T>> {
+    return injectStore(tree, (each) => treeStore(each, configuration));
+}
+
+/** Returns the status of a container, or of the result of `openText`, `openTables` or `openList`. */
+export function injectStatus<D extends Container | LocalFirst | undefined>(document: MaybeSignal<D>): Signal<Status | Missing<D>> {
+    return injectStore(document, statusStore);
+}
+
+/**
+ * Returns the values that other connected clients have set under a name, and a function that sets this client's value, or
+ * removes it with `undefined`. The value is removed with the component, and set again in a container that replaces this one.
+ *
+ * @typeParam T is not checked at run time: other clients can send any JSON
+ */
+export function injectPresence<T = JsonValue>(
+    document: MaybeSignal<Container | undefined>, name: string,
+): readonly [others: Signal<readonly OtherValue<T>[]>, setMine: (value: T | undefined) => void] {
+    const others = injectStore(document, (each) => presenceStore<T>(each, name));
+    const mine = new OwnPresence<T>();
+    injectSubscription(toSignal(document), (each) => mine.attach(each, name));
+    return [computed(() => others() ?? []), mine.set];
+}
+
+/** Follows a store for a handle. Maps return a new object for the same handle each time, so only its URL counts. */
+function injectHandle<T>(
+    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>,
+    storeFor: (document: Container, handle: Handle) => Store<T>,
+): Signal<T | undefined> {
+    const [container, given] = [toSignal(document), toSignal(handle)];
+    const url = computed(() => given()?.url);
+    return injectStore(() => {
+        const [each, path] = [container(), url()];
+        return each && path !== undefined ? [each, path] as const : undefined;
+    }, ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }));
+}
+
+/** Returns the data structure of a handle, or undefined if the document has none of this type, such as `SharedString`, there. */
+export function injectStructure<T>(
+    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>, type: Structure<T>,
+): Signal<T | undefined> {
+    return injectHandle(document, handle, (container, each) => structureStore(container, each, type));
+}
+
+/**
+ * Loads a blob and returns an object URL for it, which is revoked with the component. Neither member is set while it loads.
+ *
+ * @param type the media type. The default lets browsers show raster images, but not run what another user has uploaded
+ */
+export function injectBlobUrl(
+    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>, type?: string,
+): Signal<BlobUrl> {
+    const result = injectHandle(document, handle, (container, each) => blobUrlStore(container, each, type));
+    return computed(() => result() ?? {});
+}
+
+/** An `ElementRef`, such as that of `viewChild`. */
+type View<E> = MaybeSignal<{ readonly nativeElement: E } | undefined>;
+
+function injectBinding<E, O>(bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>): void {
+    const [view, given] = [toSignal(element), toSignal(options)];
+    const binding = signal<FormBinding | undefined>(undefined);
+    injectSubscription(computed(() => view() && given() && [view()!.nativeElement, given()!] as const), (pair) => {
+        const unbind = bind(...pair as readonly [E, O]);
+        binding.set(unbind);
+        return unbind;
+    });
+    // The option `editable` may read signals.
+    effect(() => binding()?.refresh());
+}
+
+/** Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. */
+export function injectForm(element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>): void {
+    injectBinding(bindForm, element, options);
+}
+
+/** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */
+export function injectInput(element: View<HTMLInputElement | HTMLTextAreaElement>, options: MaybeSignal<InputOptions | undefined>): void {
+    injectBinding(bindInput, element, options);
+}

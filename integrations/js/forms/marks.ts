@@ -1,0 +1,67 @@
+// What a form adds to the page: texts next to controls, and the attribute `disabled`.
+
+import { randomId } from "../internal/hash.js";
+
+/* The controls that a form has disabled. It never enables those that the application has disabled. */
+const disabled = new WeakSet<Element>();
+
+export function setEnabled(control: Element, enabled: boolean): void {
+    if (enabled ? disabled.delete(control) : !control.hasAttribute("disabled") && disabled.add(control)) {
+        control.toggleAttribute("disabled", !enabled);
+    }
+}
+
+export function setAttribute(element: Element, name: string, value: string): void {
+    if (value === "") {
+        element.removeAttribute(name);
+    } else {
+        element.setAttribute(name, value);
+    }
+}
+
+/** A text that describes some controls. It is in the page's own element for it, or else in a new one. */
+export class Note {
+    #element: Element | undefined;
+    #created = false;
+
+    /**
+     * @param find returns the page's own element
+     * @param insert puts a new element into the page
+     */
+    constructor(
+        private readonly kind: "error" | "editor",
+        private readonly controls: readonly Element[],
+        private readonly find: () => Element | undefined,
+        private readonly insert: (element: Element) => void,
+    ) {}
+
+    /** @param text is empty to remove the note */
+    set(text: string): void {
+        if (text !== "" && !this.#element) {
+            const own = this.find();
+            this.#created = !own;
+            this.#element = own ?? Object.assign(document.createElement("span"), { className: `thalweg-${this.kind}` });
+            this.#element.id ||= `thalweg-${randomId()}`;
+            this.#describe(this.#element.id, true);
+            if (!own) {
+                setAttribute(this.#element, "role", this.kind === "error" ? "alert" : "");
+                this.insert(this.#element);
+            }
+        }
+        if (this.#element && this.#element.textContent !== text) {
+            this.#element.textContent = text;
+        }
+        if (this.#element && text === "" && this.#created) {
+            this.#describe(this.#element.id, false);
+            this.#element.remove();
+        }
+        this.#element = text === "" ? undefined : this.#element;
+    }
+
+    #describe(id: string, present: boolean): void {
+        for (const control of this.controls) {
+            const others = (control.getAttribute("aria-describedby") ?? "").split(/\s+/).filter((each) => each !== "" && each !== id);
+            setAttribute(control, "aria-describedby", [...others, ...(present ? [id] : [])].join(" "));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+// Repeats a template for the elements of an array node.
+
+import { randomId } from "../internal/hash.js";
+import type { Unsubscribe } from "../stores/store.js";
+import { watch } from "../stores/values.js";
+import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
+import type { Form } from "./form.js";
+import { setEnabled } from "./marks.js";
+import { isNode } from "./sources.js";
+
+type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAtEnd(content: unknown): void };
+
+/** An element with `data-rows` and a `template`. Each row is a form. */
+export class Rows {
+    readonly name: string;
+    readonly #rows = new Map<unknown, Form>();
+    /* The buttons of each row, and under the form of the list those that add rows. */
+    readonly #buttons = new Map<Form, Element[]>();
+    readonly #closed = new AbortController();
+    #array: ArrayNode | undefined;
+    #unwatch: Unsubscribe | undefined;
+
+    constructor(readonly form: Form, private readonly element: HTMLElement) {
+        this.name = element.getAttribute("data-rows")!;
+        const type = form.source.slot(this.name)?.type;
+        if (type !== "array" && !Array.isArray(form.source.slot(this.name)?.get())) {
+            console.warn(`Thalweg shows no rows for "${this.name}", because the node has no array with this name.`);
+        }
+        form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
+    }
+
+    forms(): Form[] {
+        return [...this.#rows.values()];
+    }
+
+    findButtons(): void {
+        this.#buttons.set(this.form, this.form.own("[data-add]").filter((button) => button.getAttribute("data-add") === this.name));
+    }
+
+    findRowButtons(row: Form): void {
+        this.#buttons.set(row, row.own("[data-remove], [data-move]"));
+    }
+
+    refreshButtons(form: Form): void {
+        this.#buttons.get(form)?.forEach((button) => setEnabled(button, this.form.allows(this.name)));
+    }
+
+    /** Follows the array that the field has now. */
+    refresh(): void {
+        const value = this.form.source.slot(this.name)?.get();
+        const array = isNode(value) && Array.isArray(value) ? value as unknown as ArrayNode : undefined;
+        if (array !== this.#array) {
+            this.#unwatch?.();
+            this.#array = array;
+            this.#unwatch = array && watch(array, () => this.#arrange(), "nodeChanged");
+            this.#arrange();
+        }
+        this.refreshButtons(this.form);
+    }
+
+    #arrange(): void {
+        const nodes = Array.from(this.#array ?? []).filter((node) => isNode(node) && !Array.isArray(node));
+        const present = new Set(nodes);
+        this.#rows.forEach((row, node) => present.has(node) || this.#remove(node, row));
+        let next: Element | null = null;
+        for (const node of nodes.toReversed()) {
+            const root = this.#rows.get(node)?.root ?? this.#create();
+            // Moving the row with the focus would end the user's typing, so the others move around it.
+            if ((root.parentNode !== this.element || root.nextElementSibling !== next) && !root.matches(":focus-within")) {
+                this.element.insertBefore(root, next);
+            }
+            if (!this.#rows.has(node)) {
+                this.#rows.set(node, this.form.row(root, node as TreeNode, this));
+            }
+            next = root;
+        }
+    }
+
+    #create(): HTMLElement {
+        const template = this.element.querySelector<HTMLTemplateElement>(":scope > template")!;
+        const root = this.element.ownerDocument.importNode(template.content.firstElementChild!, true) as HTMLElement;
+        // Radio buttons with one name would be one group across all rows.
+        const suffix = randomId();
+        for (const radio of root.querySelectorAll<HTMLInputElement>("input[type=radio][name]")) {
+            radio.dataset.name ??= radio.name;
+            radio.name += `-${suffix}`;
+        }
+        return root;
+    }
+
+    #remove(node: unknown, row: Form): void {
+        this.#rows.delete(node);
+        this.#buttons.delete(row);
+        row.close();
+        row.root.remove();
+    }
+
+    #click(event: MouseEvent): void {
+        const button = (event.target as Element).closest("[data-add], [data-remove], [data-move]");
+        const owner = button && [...this.#buttons].find(([, buttons]) => buttons.includes(button))?.[0];
+        if (!owner) {
+            return;
+        }
+        event.preventDefault();
+        const problem = this.form.attempt(this.name, () => (owner === this.form ? this.#add() : this.#change(owner, button)));
+        if (problem) {
+            this.form.page.report(problem);
+        } else {
+            this.form.page.wrote(undefined);
+        }
+    }
+
+    #add(): void {
+        const content = this.form.options.newRow?.(this.name);
+        if (content === undefined) {
+            throw new TypeError(`the option newRow must return the content of a row of "${this.name}"`);
+        }
+        if (this.#array) {
+            this.#array.insertAtEnd(content);
+        } else {
+            this.form.source.slot(this.name)?.set([content]);
+        }
+        this.#rows.get(this.#array?.at(-1))?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
+    }
+
+    #change(row: Form, button: Element): void {
+        const array = this.#array!;
+        const index = array.indexOf(row.source.value);
+        const target = index + Number(button.getAttribute("data-move"));
+        if (button.hasAttribute("data-remove")) {
+            array.removeAt(index);
+            // The button with the focus is gone.
+            (this.#buttons.get(this.form)?.[0] as HTMLElement | undefined)?.focus();
+        } else if (target >= 0 && target < array.length) {
+            array.moveToIndex(target > index ? target + 1 : target, index);
+        }
+    }
+
+    close(): void {
+        this.#closed.abort();
+        this.#unwatch?.();
+        this.#rows.forEach((row, node) => this.#remove(node, row));
+        this.#buttons.get(this.form)?.forEach((button) => setEnabled(button, true));
+    }
+}

@@ -1,0 +1,127 @@
+// Lets several users type in one input or textarea.
+
+import { Binding } from "../internal/binding.js";
+import { cleanText } from "../internal/blocks.js";
+import { transformPosition } from "../internal/edits.js";
+import type { Edit } from "../thalweg-local.js";
+import type { SharedString } from "../thalweg-string.js";
+
+type TextElement = HTMLInputElement | HTMLTextAreaElement;
+
+/** Whether a control has a caret, and keeps any text as it is. Inputs for e-mail addresses and URLs trim their values. */
+export function isTextControl(control: Element): boolean {
+    return ["textarea", "text", "search", "tel"].includes((control as TextElement).type);
+}
+
+const isLowSurrogate = (text: string, index: number) => (text.charCodeAt(index) & 0xfc00) === 0xdc00;
+
+/** Returns how many characters two texts share at each end. Where that is ambiguous, the change ends at the caret. */
+function commonEnds(before: string, after: string, caret: number): { start: number; end: number } {
+    const shorter = Math.min(before.length, after.length);
+    let [start, end] = [0, 0];
+    const extendEnd = (limit: number) => {
+        while (end < limit && before[before.length - 1 - end] === after[after.length - 1 - end]) {
+            end++;
+        }
+    };
+    extendEnd(Math.min(shorter, after.length - caret));
+    while (start < shorter - end && before[start] === after[start]) {
+        start++;
+    }
+    extendEnd(shorter - start);
+    return {
+        start: start > 0 && isLowSurrogate(before, start) ? start - 1 : start,
+        end: end > 0 && isLowSurrogate(before, before.length - end) ? end - 1 : end,
+    };
+}
+
+/** A control that shows a `SharedString`. */
+export class TextControl {
+    readonly #binding: Binding;
+    readonly #closed = new AbortController();
+    /* The value of the control before the user's latest input. */
+    #shown = "";
+
+    /** @param edit runs an edit of the user, and returns whether it has succeeded */
+    constructor(private readonly control: TextElement, readonly text: SharedString, private readonly edit: (edit: () => void) => boolean) {
+        this.#binding = new Binding({ text }, {
+            dom: control,
+            changed: (edits) => this.#show(edits),
+            selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
+            // Any change of the value ends a composition.
+            draftRange: () => [0, Infinity],
+            select: (position) => control.setSelectionRange(position, position),
+            cursorsChanged() {},
+            readOnlyChanged() {},
+        });
+        this.#load();
+        const element: HTMLElement = control;
+        const { signal } = this.#closed;
+        element.addEventListener("input", () => this.#write(), { signal });
+        // The browser's own undo would also take back what others have typed.
+        element.addEventListener("beforeinput", (event) => event.inputType.startsWith("history") && this.#revert(event, event.inputType === "historyRedo"), { signal });
+        element.addEventListener("keydown", (event) => {
+            const key = event.key?.toLowerCase();
+            if ((event.ctrlKey || event.metaKey) && !event.altKey && (key === "z" || key === "y" && event.ctrlKey)) {
+                this.#revert(event, key === "y" || event.shiftKey);
+            }
+        }, { signal });
+    }
+
+    /* Controls drop carriage returns, and inputs also line feeds. With a stand-in for each, positions stay the same. */
+    #visible(text: string): string {
+        const shown = text.replaceAll("\r", "\u200B");
+        return this.control.type === "textarea" ? shown : shown.replaceAll("\n", "\u21B5");
+    }
+
+    #load(): void {
+        this.#shown = this.#visible(this.#binding.load().map((edit) => ("insert" in edit ? edit.insert : "")).join(""));
+        if (this.control.value !== this.#shown) {
+            this.control.value = this.#shown;
+        }
+    }
+
+    #show(edits: readonly Edit[]): void {
+        const { control } = this;
+        const { selectionStart: start, selectionEnd: end, selectionDirection, scrollTop, scrollLeft } = control;
+        let position = 0;
+        for (const edit of edits) {
+            if (!("retain" in edit)) {
+                control.setRangeText("insert" in edit ? this.#visible(edit.insert) : "", position, position + ("delete" in edit ? edit.delete : 0));
+            }
+            position += "retain" in edit ? edit.retain : "insert" in edit ? edit.insert.length : 0;
+        }
+        this.#shown = control.value;
+        // Safari gives the focus to a control whose selection is set.
+        if (control.matches(":focus") && start !== null && end !== null) {
+            control.setSelectionRange(transformPosition(start, edits, start < end), transformPosition(end, edits, false), selectionDirection ?? undefined);
+        }
+        Object.assign(control, { scrollTop, scrollLeft });
+    }
+
+    #write(): void {
+        const { value, selectionEnd } = this.control;
+        const { start, end } = commonEnds(this.#shown, value, selectionEnd ?? value.length);
+        const typed = value.slice(start, value.length - end);
+        const insert = cleanText(typed);
+        const deleted = this.#shown.length - start - end;
+        if (insert !== typed) {
+            this.control.setRangeText(insert, start, start + typed.length, "end");
+        }
+        this.#shown = this.control.value;
+        const edits: Edit[] = [{ retain: start }, ...(insert ? [{ insert }] : []), ...(deleted > 0 ? [{ delete: deleted }] : [])];
+        if (edits.length > 1 && !this.edit(() => this.#binding.apply(edits))) {
+            this.#load();
+        }
+    }
+
+    #revert(event: Event, redo: boolean): void {
+        event.preventDefault();
+        this.edit(() => (redo ? this.#binding.redo() : this.#binding.undo()));
+    }
+
+    close(): void {
+        this.#closed.abort();
+        this.#binding.destroy();
+    }
+}

@@ -1,0 +1,95 @@
+import type { Edit, Session, TextDocument, TextOptions } from "../thalweg-local.js";
+import type { Container, ContainerSchema, OpenOptions, ThalwegClient } from "../thalweg.js";
+import { Cache, type Opener } from "./cache.js";
+import { recordClosing, recordReplacement } from "./status.js";
+import { storeOf, type Store } from "./store.js";
+
+export type DocumentOptions<S extends ContainerSchema> = Omit<OpenOptions<S>, "signal">;
+
+/** A local-first text with its connection. */
+export interface OpenText {
+    readonly text: TextDocument;
+    readonly session: Session<Edit>;
+}
+
+/** An open document, or why it cannot be opened. Neither member is set while it opens. */
+export interface Opening<T> {
+    readonly document?: T;
+    readonly error?: unknown;
+}
+
+/** Where a document is kept, and how it is opened if it is not there. */
+export interface Request<T> {
+    readonly cache: Cache<T>;
+    readonly key: string;
+    readonly opener: Opener<T>;
+}
+
+/** A cache for each client or token provider, so that users never share a document. */
+function cacheOf<T>(caches: WeakMap<object, Cache<T>>, owner: object): Cache<T> {
+    const cache = caches.get(owner) ?? new Cache<T>();
+    caches.set(owner, cache);
+    return cache;
+}
+
+const containers = new WeakMap<object, Cache<Container>>();
+const texts = new WeakMap<object, Cache<OpenText>>();
+
+export function documentRequest<S extends ContainerSchema>(
+    client: Pick<ThalwegClient, "open">, id: string, schema: S, options: DocumentOptions<S>,
+): Request<Container> {
+    return { cache: cacheOf(containers, client), key: JSON.stringify([id, options.store]), opener: {
+        async open(replace) {
+            const follow = (document: Container): Container => {
+                recordClosing(document);
+                document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
+                    recordReplacement(container, { previous: document, cause, unsentEdits });
+                    replace(follow(container));
+                });
+                return document;
+            };
+            return follow(await client.open(id, schema, options));
+        },
+        connection: (document) => document,
+        isClosed: (document) => document.disposed,
+    } };
+}
+
+export function textRequest(name: string, options: Omit<TextOptions, "signal">): Request<OpenText> {
+    return { cache: cacheOf(texts, options.tokenProvider), key: JSON.stringify([name, options.url, options.tenant, options.store]), opener: {
+        async open() {
+            const opened = await (await import("../thalweg-local.js")).openText(name, options);
+            recordClosing(opened.session);
+            return opened;
+        },
+        connection: ({ session }) => session,
+        isClosed: ({ session }) => session.state === "closed",
+    } };
+}
+
+function openingStore<T>({ cache, key, opener }: Request<T>): Store<Opening<T>> {
+    return storeOf((listener) => cache.entry(key, opener).retain(() => listener()), (): Opening<T> => {
+        const state = cache.state(key);
+        return !state || "opening" in state ? {} : "value" in state ? { document: state.value } : { error: state.error };
+    }, (one, other) => one.document === other.document && one.error === other.error);
+}
+
+/**
+ * Returns the store of a service document, which is opened or created for the first listener. Stores with the same client, id
+ * and option `store` share it, with the schema and options of the first. It is closed when none of them has a listener and its
+ * edits are sent. If the document must be loaded again, the store has the new container.
+ */
+export function documentStore<S extends ContainerSchema>(
+    client: ThalwegClient, id: string, schema: S, options: DocumentOptions<S> = {},
+): Store<Opening<Container<S>>> {
+    return openingStore(documentRequest(client, id, schema, options)) as Store<Opening<Container<S>>>;
+}
+
+/**
+ * Like {@link documentStore}, for a local-first text. It loads `thalweg/local` when it is first used.
+ *
+ * @param options those of `openText`. Texts are shared only if they have the same `tokenProvider`
+ */
+export function textStore(name: string, options: Omit<TextOptions, "signal">): Store<Opening<OpenText>> {
+    return openingStore(textRequest(name, options));
+}

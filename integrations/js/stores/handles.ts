@@ -1,0 +1,84 @@
+import type { Container, Handle, Structure } from "../thalweg.js";
+import { storeOf, type Store } from "./store.js";
+
+/**
+ * Returns the store of the data structure of a handle. It is undefined while the document has none of this type there.
+ *
+ * @param type its class, for example `SharedString`
+ */
+export function structureStore<T>(document: Container, handle: Handle | undefined, type: Structure<T>): Store<T | undefined> {
+    return storeOf((changed) => document.on("channelAttached", changed), () => {
+        const found = handle && document.resolve(handle);
+        return found?.kind === "structure" && Object.prototype.isPrototypeOf.call(type.prototype, found.object)
+            ? found.object as T : undefined;
+    });
+}
+
+/** The object URL of a blob, or why there is none. Neither member is set while it loads. */
+export interface BlobUrl {
+    readonly url?: string;
+    readonly error?: Error;
+}
+
+/**
+ * Returns the store of an object URL for a blob, which is loaded for the first listener. After an error, it tries again when
+ * the document connects, or when the blob arrives after its handle. The URL is revoked when the last listener is removed.
+ *
+ * @param type the media type. The default lets browsers show raster images, but not run what another user has uploaded
+ */
+export function blobUrlStore(document: Container, handle: Handle, type = "application/octet-stream"): Store<BlobUrl> {
+    const listeners = new Set<() => void>();
+    let result: BlobUrl = {};
+    let stop: (() => void) | undefined;
+    return storeOf((listener) => {
+        const own = () => listener();
+        listeners.add(own);
+        stop ??= loadBlob(document, handle, type, (loaded) => {
+            result = loaded;
+            Array.from(listeners).forEach((each) => each());
+        });
+        return () => {
+            if (listeners.delete(own) && listeners.size === 0) {
+                stop?.();
+                [stop, result] = [undefined, {}];
+            }
+        };
+    }, () => result);
+}
+
+function loadBlob(document: Container, handle: Handle, type: string, report: (result: BlobUrl) => void): () => void {
+    const stopped = new AbortController();
+    let url: string | undefined;
+    const load = () => document.readBlob(handle, stopped).then((bytes) => {
+        if (!url && !stopped.signal.aborted) {
+            url = URL.createObjectURL(new Blob([bytes], { type }));
+            report({ url });
+        }
+    }, (error: Error) => url || stopped.signal.aborted || report({ error }));
+    // A read that began before the connection may fail after it.
+    const unsubscribe = document.on("connected", () => url || load());
+    // A blob that the service has refused at first is added later than its handle.
+    const exists = () => {
+        try {
+            return document.resolve(handle).kind === "blob";
+        } catch {
+            // `load` reports an invalid handle.
+            return false;
+        }
+    };
+    const stopWaiting: (() => void) | undefined = exists() ? undefined : document.on("op", () => {
+        if (exists()) {
+            stopWaiting?.();
+            void load();
+        }
+    });
+    void load();
+    return () => {
+        stopped.abort();
+        unsubscribe();
+        stopWaiting?.();
+        if (url) {
+            URL.revokeObjectURL(url);
+        }
+    };
+}
