@@ -23,7 +23,7 @@ final class CellTracker extends KeyedTracker<CellOperation> {
 
     @Override
     boolean canRecord(CellOperation operation) {
-        return !isPending(VALUE);
+        return !isPending(VALUE) && !cell.pending();
     }
 
     @Override

@@ -69,9 +69,11 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
 
     @Override
     boolean canRecord(DirectoryOperation operation) {
-        return deletions.isEmpty() && root.getWorkingDirectory(operation.path()) != null && switch (operation) {
-            case DirectoryOperation.Set set -> !isPending(location(set.path(), set.key()));
-            case DirectoryOperation.Delete delete -> !isPending(location(delete.path(), delete.key()));
+        Directory directory = root.getWorkingDirectory(operation.path());
+        return deletions.isEmpty() && directory != null && switch (operation) {
+            case DirectoryOperation.Set set -> !isPending(location(set.path(), set.key())) && !directory.pending(set.key());
+            case DirectoryOperation.Delete delete ->
+                    !isPending(location(delete.path(), delete.key())) && !directory.pending(delete.key());
             case DirectoryOperation.Clear clear -> !hasPendingEdits();
             case DirectoryOperation.CreateSubDirectory create ->
                     root.getWorkingDirectory(join(create.path(), create.name())) == null;

@@ -32,8 +32,8 @@ final class MapTracker extends KeyedTracker<MapOperation> {
     @Override
     boolean canRecord(MapOperation operation) {
         return switch (operation) {
-            case MapOperation.Set set -> !isPending(set.key());
-            case MapOperation.Delete delete -> !isPending(delete.key());
+            case MapOperation.Set set -> !isPending(set.key()) && !map.pending(set.key());
+            case MapOperation.Delete delete -> !isPending(delete.key()) && !map.pending(delete.key());
             case MapOperation.Clear clear -> !hasPendingEdits();
         };
     }

@@ -33,7 +33,7 @@ final class RegisterTracker extends KeyedTracker<OrMapOperation> {
 
     @Override
     boolean canRecord(OrMapOperation operation) {
-        return !isPending(operation.key());
+        return !isPending(operation.key()) && !map.pending(operation.key());
     }
 
     /* The value of an added key is known only after the operation has been applied. */

@@ -84,7 +84,10 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     /** Processes a remote operation. */
     abstract void remote(O operation);
 
-    /** Returns whether an operation of a restore can be recorded like one that this client makes now. */
+    /**
+     * Returns whether an operation of a restore can be recorded like one that this client makes now. Pending operations
+     * can prevent that, also those from a store, which no tracker has seen.
+     */
     boolean canRecord(O operation) {
         return true;
     }
