@@ -167,7 +167,10 @@ final class Returns {
                 PendingBatch oldest = pending.batches.peekFirst();
                 if (run != null && (container.readOnly()
                         || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
+                    // The rejections of this run may have taken away the place of a later edit.
+                    Run later = next != null && oldest != null && oldest.number <= next.newest ? next : null;
                     end();
+                    next = later;
                 }
             });
         }
