@@ -25,6 +25,7 @@ final class EarlierTree implements EarlierView {
         List<Node> open = new ArrayList<>();
         for (int i = timeline.after(sequenceNumber - 1); i < timeline.end(); i++) {
             Commit commit = timeline.get(i);
+            open.addAll(new Removals(kernel, timeline).movedIntoPendingRemoval(commit));
             for (Name name : commit.revision.names()) {
                 if (name.tree != null) {
                     open.add(name.tree);

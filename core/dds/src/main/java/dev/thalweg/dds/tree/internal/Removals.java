@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** Finds the pending commits that put content into nodes which another client has removed. */
+/**
+ * Finds the pending commits that put content into nodes which another client has removed, or has moved into a node that
+ * this client removes.
+ */
 final class Removals implements DeletingKernel {
     private final TreeKernel kernel;
     private final Timeline timeline;
@@ -45,7 +48,37 @@ final class Removals implements DeletingKernel {
                         || inner && (step.kind == Step.DETACH || step.removedAs != null);
             }
         }
-        return removes && removesWrittenNode(commit);
+        return removes && removesWrittenNode(commit) || hasWrittenNode(movedIntoPendingRemoval(commit));
+    }
+
+    /** Returns the nodes that a commit of the trunk has put below a node that a pending commit removes. */
+    List<Node> movedIntoPendingRemoval(Commit commit) {
+        List<Node> moved = new ArrayList<>(0);
+        for (Change change : commit.changes) {
+            for (Step step : change.steps) {
+                Node node = step.node;
+                if (step.kind == Step.PLACE && node != null && node.value() == null && isBelowPendingRemoval(node)) {
+                    moved.add(node);
+                }
+            }
+        }
+        return moved;
+    }
+
+    private boolean isBelowPendingRemoval(Node node) {
+        var unused = written();
+        if (timeline.detaching.isEmpty()) {
+            return false;
+        }
+        kernel.showTrunk();
+        // Nodes that were moved into each other have no top.
+        Place place = node.climb(null, false) == null ? null : node.place;
+        for (Node inner = node; place != null && place.node == inner; inner = place.owner, place = inner.place) {
+            if (timeline.detaching.contains(place.owner)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean hasOnlyLeaves(Slot slot) {
@@ -71,6 +104,11 @@ final class Removals implements DeletingKernel {
                 open.add(name.tree);
             }
         }
+        return hasWrittenNode(open);
+    }
+
+    /* Searches subtrees, and empties their list. */
+    private boolean hasWrittenNode(List<Node> open) {
         while (!open.isEmpty()) {
             Node node = open.remove(open.size() - 1);
             if (node.value() == null) {
@@ -87,11 +125,14 @@ final class Removals implements DeletingKernel {
         Set<Node> written = timeline.written;
         if (written == null) {
             written = new HashSet<>();
+            timeline.detaching.clear();
             for (Commit commit : timeline.pending) {
                 for (Change change : commit.changes) {
                     for (Step step : change.steps) {
                         if (step.target != null && step.node != null) {
                             written.add(step.target.owner);
+                        } else if (step.kind == Step.DETACH && step.node != null && step.node.value() == null) {
+                            timeline.detaching.add(step.node);
                         }
                     }
                 }
@@ -105,8 +146,11 @@ final class Removals implements DeletingKernel {
     public void findDeleted(int sequenceNumber, List<ChannelOperation> pending,
             BiConsumer<ChannelOperation, BooleanSupplier> found) {
         Set<Revision> removing = new HashSet<>();
+        List<Node> moved = new ArrayList<>(0);
+        Set<Revision> earlier = new HashSet<>();
         for (int i = timeline.after(sequenceNumber - 1); i < timeline.end(); i++) {
             removing.add(timeline.get(i).revision);
+            moved.addAll(movedIntoPendingRemoval(timeline.get(i)));
         }
         for (ChannelOperation operation : pending) {
             // The receiver may have made the forest show another view.
@@ -118,7 +162,8 @@ final class Removals implements DeletingKernel {
                     Node node = step.node;
                     Node top = target == null || node == null || target.node != node ? null
                             : target.owner.climb(null, false);
-                    if (node != null && top != null && top.name != null && removing.contains(top.name.revision)) {
+                    if (node != null && top != null && top.name != null && (removing.contains(top.name.revision)
+                            || earlier.contains(top.name.revision) && isInside(node, moved))) {
                         lost.add(node);
                     }
                 }
@@ -126,7 +171,17 @@ final class Removals implements DeletingKernel {
             if (!lost.isEmpty()) {
                 found.accept(operation, () -> isAnyMissing(lost));
             }
+            earlier.add(TreeKernel.commitOf(operation).revision);
         }
+    }
+
+    private static boolean isInside(Node node, List<Node> ancestors) {
+        for (Node ancestor : ancestors) {
+            if (ancestor.equals(node.climb(ancestor, false))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /* A value that a later edit has replaced is in no place, so the node that had it decides. */

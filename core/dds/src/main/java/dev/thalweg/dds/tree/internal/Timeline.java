@@ -2,6 +2,7 @@ package dev.thalweg.dds.tree.internal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ final class Timeline {
     /** Includes the nodes into which pending commits put content, or null if they have to be found again. */
     @Nullable
     Set<Node> written;
+    /** The nodes that the pending commits remove. Valid unless {@link #written} is null. */
+    final Set<Node> detaching = new HashSet<>();
     int minimum;
     /** The sequence number of the last commit that another client made. */
     int lastRemote;
