@@ -186,6 +186,8 @@ final class Removals implements DeletingKernel {
 
     /* A value that a later edit has replaced is in no place, so the node that had it decides. */
     private boolean isAnyMissing(List<Node> nodes) {
+        // The commits can still be pending, and the forest may show a view without them.
+        kernel.settle();
         for (Node node : nodes) {
             Place place = node.place;
             if (place == null || !place.owner.equals(timeline.forest.top)
