@@ -71,7 +71,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     boolean canRecord(DirectoryOperation operation) {
         Directory directory = root.getWorkingDirectory(operation.path());
         return deletions.isEmpty() && directory != null && switch (operation) {
-            case DirectoryOperation.Set set -> !isPending(location(set.path(), set.key())) && !directory.pending(set.key());
+            case DirectoryOperation.Set set ->
+                    !isPending(location(set.path(), set.key())) && !directory.pending(set.key());
             case DirectoryOperation.Delete delete ->
                     !isPending(location(delete.path(), delete.key())) && !directory.pending(delete.key());
             case DirectoryOperation.Clear clear -> !hasPendingEdits();

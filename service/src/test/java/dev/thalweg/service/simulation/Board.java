@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** The application. Its second release adds comments and a field of cards, and its third one a map and another field. */
+/** The application. Its second release adds comments and a field of cards, its third one a map and a field. */
 final class Board {
     static final String TREE = "board";
     static final String MATRIX = "table";

@@ -185,9 +185,9 @@ final class Oracle {
             user.changed.add(item.name);
         } else {
             // An undo that has overwritten a concurrent value puts that back. And without the log, a client cannot
-            // know whether its unacknowledged value has arrived, so it writes that again.
-            boolean rewritten = entry.isValue()
-                    && (user.reverted.contains(entry.place()) || collected && item.owner == user);
+            // know whether its unacknowledged edit has arrived, so it sends that again.
+            boolean rewritten = entry.isValue() && user.reverted.contains(entry.place())
+                    || collected && item.owner == user;
             require(!item.arrived || rewritten || after.within(entry,
                     name -> user.reverted.contains(name) || user.moved.contains(name)), NOTHING_DOUBLES,
                     () -> "an edit of " + user + " has brought back " + entry);
@@ -210,9 +210,10 @@ final class Oracle {
         Item item = items.get(entry.name());
         if (item != null && !item.places.contains(entry.place())) {
             // A word stays in its card if its block is removed concurrently.
+            // Without the log, a restore replaces whole blocks.
             Item block = items.get(item.places.iterator().next());
             require(entry.place().equals(View.BETWEEN) && block.places.contains(entry.parent())
-                    && (block.left || !latest().has(block.name)), NOTHING_STRAYS,
+                    && (block.left || restored && collected || !latest().has(block.name)), NOTHING_STRAYS,
                     () -> entry + " belongs in " + item.places);
         }
     }

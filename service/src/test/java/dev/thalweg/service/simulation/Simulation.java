@@ -92,9 +92,9 @@ final class Simulation {
     }
 
     /** Plays seeds, and returns those that fail by the kind of their violation. */
-    static Map<String, List<Long>> playSeeds(long first, int count, Pairs pairs) {
+    static Map<String, List<Long>> playSeeds(long[] seeds, Pairs pairs) {
         Map<String, List<Long>> failures = new LinkedHashMap<>();
-        for (long seed = first; seed < first + count; seed++) {
+        for (long seed : seeds) {
             Run run = play(Step.generate(seed));
             pairs.add(run.effects());
             if (run.violation() != null) {

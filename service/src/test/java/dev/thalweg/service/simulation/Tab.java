@@ -11,6 +11,7 @@ import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +60,9 @@ final class Tab {
             program.turn(() -> online.accept(world.call(name + " opens", program, this::opened, this::notOpened)));
             return;
         }
-        program.turn(() -> StoredContainer.open(user.device.store(program, world.ids, faults, this::kill), URL, services,
-                schema, online, world.call(name + " opens", program, result -> {
+        DeviceStore store = user.device.store(program, world.ids, faults, this::kill);
+        program.turn(() -> StoredContainer.open(store, URL, services, schema, online,
+                world.call(name + " opens", program, result -> {
                     stored = result;
                     opened(result.container());
                     stored.onFailure(failure -> world.note(name + " is told: " + failure.message()));
