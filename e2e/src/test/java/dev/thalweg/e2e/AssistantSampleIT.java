@@ -59,7 +59,8 @@ class AssistantSampleIT {
             page.getByLabel("Instruction").fill("Shorten it");
             page.getByLabel("Instruction").press("Enter");
             assertThat(page.getByLabel("Answer")).containsText("No model is configured.");
-            page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/assistant.png")));
+            page.screenshot(
+                    new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/assistant.png")));
             Axe.findsNothingSerious(page, "assistant");
             page.navigate("about:blank");
         }
@@ -71,7 +72,8 @@ class AssistantSampleIT {
                  "params": {"name": "revise_notes", "arguments": {"sequenceNumber": %d, "markdown": "%s"}}}"""
                 .formatted(point, markdown);
         HttpRequest request = HttpRequest.newBuilder(URI.create(address + "mcp")).timeout(Duration.ofMinutes(1))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(("grace:" + PASSWORD).getBytes(UTF_8)))
+                .header("Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(("grace:" + PASSWORD).getBytes(UTF_8)))
                 .header("Content-Type", "application/json").header("Accept", "application/json, text/event-stream")
                 .POST(HttpRequest.BodyPublishers.ofString(call)).build();
         try (HttpClient http = HttpClient.newHttpClient()) {

@@ -393,7 +393,8 @@ class FormsIT {
         enter(control(bob, "floor"), "-2");
         assertThat(control(ada, "floor")).hasValue("-2");
         assertThat(control(ada, "rate")).hasValue("0,10");
-        assertEquals(List.of("0.10", -2), ada.evaluate("['rate', 'floor'].map(key => container.initialObjects.extras.get(key))"));
+        assertEquals(List.of("0.10", -2),
+                ada.evaluate("['rate', 'floor'].map(key => container.initialObjects.extras.get(key))"));
         control(bob, "floor").clear();
         control(bob, "floor").blur();
         ada.waitForFunction("() => !container.initialObjects.extras.has('floor')");

@@ -83,7 +83,8 @@ class KotlinIT {
                 Sheet(top=null, pins={}, page=1)
                 sheet.pins is missing
                 property 2 of details.Road cannot be stored, because it is internal or has the type of a value class
-                """).contains("class Circle extends sf.object(\"Round\"", "radius: sf.optional(sf.number, { key: \"r\" })",
+                """).contains("class Circle extends sf.object(\"Round\"",
+                "radius: sf.optional(sf.number, { key: \"r\" })",
                 "id: sf.identifier", "top: sf.optional(");
     }
 

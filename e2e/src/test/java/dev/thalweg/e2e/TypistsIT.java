@@ -35,7 +35,8 @@ class TypistsIT {
 
     @Test
     void allKeystrokesOfPlainTextArrive() throws Exception {
-        assertThat(run("--plain", "--columns", "hocuspocus,text,string", "--step-seconds", "0")).doesNotContain("failed")
+        assertThat(run("--plain", "--columns", "hocuspocus,text,string", "--step-seconds", "0"))
+                .doesNotContain("failed")
                 .containsPattern("\\| bytes per keystroke to the service( \\| [1-9][\\d,]*){3} \\|");
     }
 }

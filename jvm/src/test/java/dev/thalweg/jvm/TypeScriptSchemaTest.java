@@ -75,7 +75,8 @@ class TypeScriptSchemaTest {
         record Offer(List<Status> history, Optional<LocalDate> until, @StoredKey("p") BigDecimal price, long units,
                 double weight) {}
         TypeScriptSchema schema = TypeScriptSchema.of(DocumentType.of(parts -> List.of(
-                parts.tree("offer", TreeTypes.of("app", Offer.class)), parts.cell("old", RecordCodecs.of(Offer.class)))));
+                parts.tree("offer", TreeTypes.of("app", Offer.class)),
+                parts.cell("old", RecordCodecs.of(Offer.class)))));
 
         assertThat(schema.text()).doesNotContain("formats", "as const");
         assertThat(schema.withFormats().importing("thalweg").text()).contains(

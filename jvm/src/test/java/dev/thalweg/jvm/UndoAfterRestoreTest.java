@@ -195,7 +195,8 @@ class UndoAfterRestoreTest {
     @Test
     void textThatWasTypedIntoACopyKeepsItsWords() {
         undoOfflineDuringRestore(plan -> plan.text().insertText(10, "old "), plan -> {});
-        assertThat(this.<String>read(plan -> plan.text().getText())).isEqualTo("Prune the old pears. Net the cherries.");
+        assertThat(this.<String>read(plan -> plan.text().getText()))
+                .isEqualTo("Prune the old pears. Net the cherries.");
     }
 
     private void undoOfflineDuringRestore(Consumer<Plan> afterUndo, Consumer<Plan> afterRestore) {

@@ -45,7 +45,8 @@ class UndoDuringRestoreTest {
 
     record Recipe(SharedString text, SharedMatrix table, SharedTree tree, SharedCounter guests) {
         static final DocumentType<Recipe> TYPE = DocumentType
-                .of(parts -> new Recipe(parts.object("text", SharedString.TYPE), parts.object("table", SharedMatrix.TYPE),
+                .of(parts -> new Recipe(parts.object("text", SharedString.TYPE),
+                        parts.object("table", SharedMatrix.TYPE),
                         parts.object("tree", SharedTree.TYPE), parts.object("guests", SharedCounter.TYPE)));
 
         String steps() {
@@ -111,7 +112,8 @@ class UndoDuringRestoreTest {
         recipe.table.insertCols(0, 3);
         List.of(ROWS.split(", ", -1)).reversed().forEach(row -> recipe.addRow(0, row));
         recipe.tree.initialize(SCHEMA,
-                new TreeContent.Elements("list", List.of(tool("pot", "big"), TreeContent.of("spoon"), tool("pan", "flat"))));
+                new TreeContent.Elements("list",
+                        List.of(tool("pot", "big"), TreeContent.of("spoon"), tool("pan", "flat"))));
     }).join();
     private final SharedDocument<Recipe> paul = paulClient.open(ID, Recipe.TYPE).join();
     private int point = settle();
@@ -123,17 +125,17 @@ class UndoDuringRestoreTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', ignoreLeadingAndTrailingWhitespace = false, value = {
-            "[Chop two onions];two |onions;red ;[Soak the beans][Chop two red onions][Serve]",
-            "[Chop two onions];onions]|;[Fry];[Soak the beans][Chop two onions][Fry][Serve]",
-            "[Chop two onions];|[Chop;[Boil];[Soak the beans][Boil][Chop two onions][Serve]",
-            "][Chop two onions;onions|;!;[Soak the beans][Chop two onions!][Serve]",
-            "][Chop two onions;beans|;!;[Soak the beans!][Chop two onions][Serve]",
-            "Chop two onions][;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
-            "Chop two onions][;[|Serve;Now ;[Soak the beans][Chop two onions][Now Serve]",
-            "beans][Chop;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
-            " the beans][Chop two onions;the |;dry ;[Soak the dry beans][Chop two onions][Serve]",
-            "][;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
-            "two ;two |;red ;[Soak the beans][Chop two red onions][Serve]"})
+        "[Chop two onions];two |onions;red ;[Soak the beans][Chop two red onions][Serve]",
+        "[Chop two onions];onions]|;[Fry];[Soak the beans][Chop two onions][Fry][Serve]",
+        "[Chop two onions];|[Chop;[Boil];[Soak the beans][Boil][Chop two onions][Serve]",
+        "][Chop two onions;onions|;!;[Soak the beans][Chop two onions!][Serve]",
+        "][Chop two onions;beans|;!;[Soak the beans!][Chop two onions][Serve]",
+        "Chop two onions][;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
+        "Chop two onions][;[|Serve;Now ;[Soak the beans][Chop two onions][Now Serve]",
+        "beans][Chop;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
+        " the beans][Chop two onions;the |;dry ;[Soak the dry beans][Chop two onions][Serve]",
+        "][;[|Chop;Now ;[Soak the beans][Now Chop two onions][Serve]",
+        "two ;two |;red ;[Soak the beans][Chop two red onions][Serve]"})
     void whatWasTypedIntoACopyMovesToTheRestoredText(String deleted, String place, String typed, String expected) {
         edit(noor, recipe -> recipe.delete(deleted));
         undoOffline(recipe -> recipe.type(place, typed), recipe -> {});

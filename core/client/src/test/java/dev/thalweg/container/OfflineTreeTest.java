@@ -182,7 +182,8 @@ class OfflineTreeTest {
         List<Integer> messagesPerTask = new ArrayList<>();
         int[] messages = {0};
         ada.container.subscribe(event -> {
-            if (event instanceof ContainerEvent.Sequenced && ada.container.connectionState() != ConnectionState.CONNECTED) {
+            if (event instanceof ContainerEvent.Sequenced
+                    && ada.container.connectionState() != ConnectionState.CONNECTED) {
                 busyMillis += 2;
                 if (messages[0]++ == 0) {
                     rig.timers.schedule(0, () -> {
@@ -259,7 +260,8 @@ class OfflineTreeTest {
         millisPerStep = 2;
         List<Integer> waiting = new ArrayList<>();
         ada.container.subscribe(event -> {
-            if (event instanceof ContainerEvent.ConnectionChanged changed && changed.state() == ConnectionState.CONNECTED
+            if (event instanceof ContainerEvent.ConnectionChanged changed
+                    && changed.state() == ConnectionState.CONNECTED
                     && waiting.isEmpty()) {
                 waiting.add(ada.container.submissions.pending.waiting.size());
                 notes(ada).get(EDITS - 1).set("text", text("latest"));
@@ -293,7 +295,8 @@ class OfflineTreeTest {
     /** Runs a task between the tasks in which Ada's client encodes her edits, after it has processed its join. */
     private void whileEncoding(Runnable task) {
         ada.container.subscribe(event -> {
-            if (event instanceof ContainerEvent.QuorumChanged member && member.clientId().equals(ada.container.clientId())) {
+            if (event instanceof ContainerEvent.QuorumChanged member
+                    && member.clientId().equals(ada.container.clientId())) {
                 repeatWhileCatchingUp(task);
             }
         });

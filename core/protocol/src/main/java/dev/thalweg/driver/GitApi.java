@@ -38,7 +38,8 @@ final class GitApi {
      * @param messages the first messages after the summary
      * @param complete whether there were no further ones
      */
-    record Contents(Listing listing, @Nullable PackedSummary packed, List<SequencedMessage> messages, boolean complete) {}
+    record Contents(Listing listing, @Nullable PackedSummary packed, List<SequencedMessage> messages,
+            boolean complete) {}
 
     /**
      * An entry of a tree.

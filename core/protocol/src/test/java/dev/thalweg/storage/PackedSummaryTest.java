@@ -33,7 +33,8 @@ class PackedSummaryTest {
 
     @Test
     void hasTheFormOfTheSpecification() throws Exception {
-        SummaryNode.Tree tree = new SummaryBuilder().text("a", "b").put("b", folder("a", SummaryNode.Blob.of(""))).build();
+        SummaryNode.Tree tree = new SummaryBuilder().text("a", "b").put("b", folder("a", SummaryNode.Blob.of("")))
+                .build();
 
         JsonObject packed = pack(tree);
 
@@ -110,7 +111,8 @@ class PackedSummaryTest {
     void invalidCodesAreReportedDespiteARightChecksum() {
         for (List<Integer> codes : List.of(List.<Integer>of(), List.of(2, 1, 0, 0), List.of(2, -1, 0, 0),
                 List.of(9, 0, 0, 0), List.of(1, 0, 0))) {
-            String json = "{\"codes\":" + codes + ",\"checksum\":" + codes.stream().reduce(0, (h, x) -> 31 * h + x) + "}";
+            String json = "{\"codes\":" + codes + ",\"checksum\":" + codes.stream().reduce(0, (h, x) -> 31 * h + x)
+                    + "}";
             assertThatThrownBy(() -> read(json).unpack(Map.of())).isInstanceOf(ProtocolException.class)
                     .hasMessageContaining("invalid at code");
         }

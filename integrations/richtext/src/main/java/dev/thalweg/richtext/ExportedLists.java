@@ -41,7 +41,8 @@ final class ExportedLists {
             }
             Element previous = directlyBefore(list);
             if (previous != null && previous.nameIs(list.normalName()) && previous.is(NOTION_LISTS)
-                    && previous.hasClass("to-do-list") == list.hasClass("to-do-list") && !list.attr("start").equals("1")) {
+                    && previous.hasClass("to-do-list") == list.hasClass("to-do-list")
+                    && !list.attr("start").equals("1")) {
                 join(previous, list);
             }
         }

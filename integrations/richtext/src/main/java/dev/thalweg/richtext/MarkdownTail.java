@@ -136,7 +136,8 @@ record MarkdownTail(String idPrefix, int from, String context, List<Run> skipped
         List<Run> all = (numbered.equals(unnumbered) ? counted : numbered.renderWithContext(rest)).characters();
         List<Run> old = shown.characters();
         int dropped = old.size() - (all.size() - skip);
-        if (all.size() < skip || dropped < 0 || !old.subList(dropped, old.size()).equals(all.subList(skip, all.size()))) {
+        if (all.size() < skip || dropped < 0
+                || !old.subList(dropped, old.size()).equals(all.subList(skip, all.size()))) {
             return this;
         }
         return new MarkdownTail(idPrefix, from + cut, newContext, List.copyOf(all.subList(0, skip)), settled + dropped,

@@ -131,7 +131,8 @@ class AppendTest {
     void finishCompletesLinksAndReports() {
         MarkdownAppender appender = RichTexts.append(text);
         spell(appender, "See [charts][1].\n\nOr [this](javascript:x).\n\nEnd\n\n[1]: /charts\n");
-        text.apply(List.of(new TextEdit.Retain(Replicas.characters(text).indexOf("charts")), new TextEdit.Insert("sea ")));
+        text.apply(
+                List.of(new TextEdit.Retain(Replicas.characters(text).indexOf("charts")), new TextEdit.Insert("sea ")));
         assertThat(appender.finish()).containsExactly(new Omission("link", "javascript:x"));
         assertThat(RichTexts.toMarkdown(text)).isEqualTo("See sea [charts](/charts).\n\nOr this.\n\nEnd\n");
         assertThatIllegalStateException().isThrownBy(() -> appender.write("x")).withMessageContaining("finish()");
@@ -169,7 +170,8 @@ class AppendTest {
     @Test
     void followsOtherEditsOfTheSameTransactionAndTheirRollback() {
         try (var service = ThalwegClient.inMemory()) {
-            var log = service.client("backend").open("log", DocumentType.of(parts -> parts.object("text", SharedString.TYPE)))
+            var log = service.client("backend")
+                    .open("log", DocumentType.of(parts -> parts.object("text", SharedString.TYPE)))
                     .join();
             MarkdownAppender appender = log.read(string -> RichTexts.append(string.collaborative()));
             log.edit(string -> appender.write("Wind *"));

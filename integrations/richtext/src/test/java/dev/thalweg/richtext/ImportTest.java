@@ -79,7 +79,8 @@ class ImportTest {
                 <ul class="bulleted-list"><li>keel</li></ul><ul class="bulleted-list"><li>mast</li></ul>""", MARKDOWN))
                 .isEqualTo("- [x] oars\n  - [ ] locks\n- [ ] sail\n\n+ keel\n+ mast\n");
         String item = "<div style='display:contents' dir=auto><ol class=numbered-list start=%d><li>%s</li></ol></div>";
-        assertThat(kept(HTML, item.formatted(1, "rig") + item.formatted(2, "launch") + item.formatted(1, "moor"), MARKDOWN))
+        assertThat(kept(HTML, item.formatted(1, "rig") + item.formatted(2, "launch") + item.formatted(1, "moor"),
+                MARKDOWN))
                 .isEqualTo("1. rig\n2. launch\n\n1) moor\n");
     }
 
@@ -98,7 +99,8 @@ class ImportTest {
                 + "<ac:task-body>%s</ac:task-body></ac:task>";
         String list = "<ac:task-list>%s</ac:task-list>";
         assertThat(kept(HTML, list.formatted(task.formatted("complete", "oars"
-                + list.formatted(task.formatted("incomplete", "locks"))) + task.formatted("incomplete", "sail")), MARKDOWN))
+                + list.formatted(task.formatted("incomplete", "locks"))) + task.formatted("incomplete", "sail")),
+                MARKDOWN))
                 .isEqualTo(tasks);
     }
 

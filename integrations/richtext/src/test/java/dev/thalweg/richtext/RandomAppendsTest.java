@@ -16,7 +16,8 @@ class RandomAppendsTest {
     private static final RichTextNode EMPTY = RichTexts.read(Replicas.newText());
     /* The user types only this, and no Markdown has it. */
     private static final String TYPED = "Ω";
-    private static final List<String> LINES = List.of("", "", "", "", "reed **and** sedge", "a `b` 🌊🌾 ~~c~~  ", "*open",
+    private static final List<String> LINES = List.of("", "", "", "", "reed **and** sedge", "a `b` 🌊🌾 ~~c~~  ",
+            "*open",
             "shut* www.example.org", "# Title", "===", "---", "- item", "- item", "- [x] done", "  - inner", "  more",
             "+ other", "3. third", "4. fourth", "> quote", "> - both", "```", "```sh", "    indented", "| a | b |",
             "|---|:-:|", "| 1 | *2* |", "| a | b |\n|-|-|\n| 1 |\n| 2 | 3 |\n| 4 |", "```\none\n\ntwo\nthree",
@@ -116,7 +117,8 @@ class RandomAppendsTest {
             assertThat(RichTexts.toPlainText(replicas.user()).split(TYPED, -1)).as("%s", markdown).hasSize(typed + 1);
             CollaborativeText rest = Replicas.newText();
             rest.apply(replicas.user().contents().stream().map(TextEdit.Insert.class::cast)
-                    .<TextEdit>map(part -> new TextEdit.Insert(part.text().replace(TYPED, ""), part.attributes())).toList());
+                    .<TextEdit>map(part -> new TextEdit.Insert(part.text().replace(TYPED, ""), part.attributes()))
+                    .toList());
             List<RichTextNode> expected = new ArrayList<>(atOnce(before));
             expected.addAll(atOnce(markdown));
             expected.addAll(atOnce(after));

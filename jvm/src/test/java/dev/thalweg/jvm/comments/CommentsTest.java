@@ -71,7 +71,8 @@ class CommentsTest {
         get(ada.synced());
         assertThat(get(service.client("Cy").<SharedMap, List<String>>read("page",
                 DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE)),
-                map -> map.keys().stream().map(key -> (JsonObject) map.get(key)).filter(comment -> comment.has("around"))
+                map -> map.keys().stream().map(key -> (JsonObject) map.get(key))
+                        .filter(comment -> comment.has("around"))
                         .map(comment -> comment.get("body").toJson()).toList())))
                 .containsExactly("\"The red one?\"");
     }

@@ -171,7 +171,8 @@ class InterruptedErasureTest {
         for (String id : store.objects(PLAN, "", Integer.MAX_VALUE)) {
             contents.append(new String(store.object(PLAN, id).body(), StandardCharsets.UTF_8));
         }
-        store.messages(PLAN, -1, Integer.MAX_VALUE, Integer.MAX_VALUE).forEach(message -> contents.append(message.json()));
+        store.messages(PLAN, -1, Integer.MAX_VALUE, Integer.MAX_VALUE)
+                .forEach(message -> contents.append(message.json()));
         return contents.toString();
     }
 }

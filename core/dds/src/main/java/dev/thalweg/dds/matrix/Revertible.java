@@ -110,7 +110,8 @@ public final class Revertible {
             }
         });
         for (Write write : writes) {
-            axis.kernel.doubled.inserted(copy, axis.rows ? write.column : write.row, Objects.requireNonNull(write.value));
+            axis.kernel.doubled.inserted(copy, axis.rows ? write.column : write.row,
+                    Objects.requireNonNull(write.value));
             int row = write.row.position();
             int column = write.column.position();
             if (row >= 0 && column >= 0) {

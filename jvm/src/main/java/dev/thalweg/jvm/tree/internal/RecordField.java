@@ -43,7 +43,8 @@ public record RecordField(String name, Method accessor, String key, AnnotatedTyp
         String key = stored == null ? name : stored.value();
         boolean identifier = annotations.isAnnotationPresent(Identifier.class);
         if (accessor.getReturnType() == Optional.class && type instanceof AnnotatedParameterizedType optional) {
-            return new RecordField(name, accessor, key, optional.getAnnotatedActualTypeArguments()[0], true, identifier);
+            return new RecordField(name, accessor, key, optional.getAnnotatedActualTypeArguments()[0], true,
+                    identifier);
         }
         return new RecordField(name, accessor, key, type, nullable && !accessor.getReturnType().isPrimitive(),
                 identifier);

@@ -45,7 +45,8 @@ public final class GrowthBenchmark implements Callable<Integer> {
         row(table, "set in a map offline, and send it later", "pending edits", Backlog::new, 1_000, 10_000, 100_000);
         row(table, "write a formatted line; delete all and undo", "lines", FormattedLines::new, 100, 1_000, 10_000);
         row(table, "type in a local-first text and synchronize", "openings", Openings::new, 1, 100, 10_000);
-        row(table, "append a chunk of Markdown to a rich text", "characters", AppendedMarkdown::new, 2_000, 20_000, 200_000);
+        row(table, "append a chunk of Markdown to a rich text", "characters", AppendedMarkdown::new, 2_000, 20_000,
+                200_000);
         if (page != null) {
             Page.replace(page, "growth", "./dev bench growth", table.toString());
         }

@@ -42,7 +42,8 @@ final class TextPairs {
         edited = new boolean[own.length() + 1];
         range.before.forEach((offset, runs) -> edited[offset] |= !runs.isEmpty());
         range.behind.forEach((offset, runs) -> edited[offset] |= !runs.isEmpty());
-        range.own.runs.forEach((offset, run) -> edited[offset + 1] |= run.shown == 0 || range.annotated(run).size() > 0);
+        range.own.runs
+                .forEach((offset, run) -> edited[offset + 1] |= run.shown == 0 || range.annotated(run).size() > 0);
     }
 
     static String text(Run run) {
@@ -182,7 +183,8 @@ final class TextPairs {
             return line.start - line.from == other.start - other.from && line.to - line.end == other.to - other.end;
         }
         return common > 0
-                && (2 * common >= line.end - line.start || 2 * common >= other.end - other.start && common >= SIGNIFICANT
+                && (2 * common >= line.end - line.start
+                        || 2 * common >= other.end - other.start && common >= SIGNIFICANT
                         || common == other.end - other.start);
     }
 

@@ -61,7 +61,8 @@ final class EqualElements {
         for (Change change : commit.changes) {
             for (Step step : change.steps) {
                 Node node = step.node;
-                if (node != null && step.target instanceof Cell cell && !elements.containsKey(node) && wanted.test(node)) {
+                if (node != null && step.target instanceof Cell cell && !elements.containsKey(node)
+                        && wanted.test(node)) {
                     elements.put(node, new Content(cell.owner, node.type(), Contents.toJson(node)));
                 }
             }

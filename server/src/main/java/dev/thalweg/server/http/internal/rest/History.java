@@ -82,7 +82,8 @@ public final class History {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, arguments);
                 case CHANGES -> loading(key, source, load -> replay(key, source).changes(arguments));
-                case CHANGES_HTML -> html(loading(key, source, load -> TextChanges.read(replay(key, source), arguments)));
+                case CHANGES_HTML ->
+                        html(loading(key, source, load -> TextChanges.read(replay(key, source), arguments)));
                 case POINT -> Points.answer(source, arguments);
 
                 case VERSIONS -> JsonObject.of("versions", new JsonArray(List.copyOf(source.versions())));

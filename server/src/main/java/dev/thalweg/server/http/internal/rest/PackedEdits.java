@@ -105,7 +105,8 @@ final class PackedEdits {
     private @Nullable JsonValue changed(JsonValue edit) throws ProtocolException {
         boolean packed = edit instanceof JsonObject object && object.has(PACKED);
         JsonValue before = packed ? JsonValue.parse(new String(
-                Lz4Frame.decode(Blobs.decode(((JsonObject) edit).string(PACKED)), MAX_UNPACKED), StandardCharsets.UTF_8))
+                Lz4Frame.decode(Blobs.decode(((JsonObject) edit).string(PACKED)), MAX_UNPACKED),
+                StandardCharsets.UTF_8))
                 : edit;
         JsonValue after = change.apply(before);
         return after.equals(before) ? null : !packed ? after : JsonObject.of(PACKED,
@@ -125,7 +126,8 @@ final class PackedEdits {
     /** Returns the replacement of a message that has been read, or null. */
     @Nullable
     JsonValue replacement(JsonObject message) {
-        return message.get("sequenceNumber") instanceof JsonNumber number ? replacements.get((int) number.value()) : null;
+        return message.get("sequenceNumber") instanceof JsonNumber number ? replacements.get((int) number.value())
+                : null;
     }
 
     /** Returns the replacement of a pair of a client and its chunks so far, as a summary has it. */
@@ -137,7 +139,8 @@ final class PackedEdits {
         List<JsonValue> changed = new ArrayList<>();
         for (JsonValue chunk : chunks.values()) {
             changed.add(chunk instanceof JsonString text ? JsonValue.of(
-                    slices.getOrDefault(new Slice(clientId.value(), changed.size(), text.value()), text.value())) : chunk);
+                    slices.getOrDefault(new Slice(clientId.value(), changed.size(), text.value()), text.value()))
+                    : chunk);
         }
         return JsonArray.of(clientId, new JsonArray(changed));
     }
