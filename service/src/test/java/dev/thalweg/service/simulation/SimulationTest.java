@@ -20,7 +20,7 @@ class SimulationTest {
     private static final int USUAL_SEEDS = 250;
     private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", USUAL_SEEDS);
     private static final long FIRST = Long.getLong("thalweg.simulation.first", 0);
-    /* The usual seeds that meet the open fault in tools/testkit/README.md. They are played if they are asked for. */
+    /* The usual seeds that meet an open fault in tools/testkit/README.md. They are played if they are asked for. */
     private static final Set<Long> OPEN = System.getProperty("thalweg.simulation.first") == null
             ? Set.of(141L) : Set.of();
     private static final Path REPORT = Path.of("target", "simulation.txt");
