@@ -12,6 +12,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Timers;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AttachmentBlobs implements PendingOp.Owner {
     private static final String REDIRECTS = ".redirectTable";
+    /* A service with retention may delete an upload after a day, unless an operation refers to it by then. */
+    private static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
 
     /** The blobs that have not been uploaded or acknowledged and have handles nevertheless, by local id. */
     final Map<String, byte[]> waiting = new LinkedHashMap<>();
@@ -85,13 +88,27 @@ final class AttachmentBlobs implements PendingOp.Owner {
             }
             keep(storageId, bytes);
             String localId = name == null ? ids.uuid() : name;
-            uploads.put(localId, outcome);
+            uploads.put(localId, unlessExpired(outcome));
             // Fluid's clients send this operation in a message of its own.
             submissions.flush();
             submissions.submit(new PendingOp.AttachBlob(AttachmentBlobs.this, localId, storageId));
             submissions.flush();
             failIfReadOnly();
         }));
+    }
+
+    private Outcome<Handle> unlessExpired(Outcome<Handle> outcome) {
+        Timers timers = submissions.container.services.timers();
+        double uploaded = timers.now();
+        return Outcome.then(outcome, handle -> {
+            if (timers.now() - uploaded <= MAX_UPLOAD_MILLIS) {
+                outcome.succeeded(handle);
+            } else {
+                // Outside of the message, because a store then adds the blob again.
+                timers.schedule(0, () -> outcome.failed(
+                        Failure.temporary(0, "the upload was interrupted for more than 12 hours; repeat it")));
+            }
+        });
     }
 
     /** See {@link Container#readBlob}. */
