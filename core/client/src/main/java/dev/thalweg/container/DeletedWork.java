@@ -78,6 +78,28 @@ final class DeletedWork {
         reachable = null;
     }
 
+    /** Returns those edits of this container whose place it shows, but its replacement does not. */
+    List<PendingOp.Edit> missingIn(Container replacement, List<PendingOp.Edit> edits) {
+        DeletedWork later = replacement.submissions.returns.deletions;
+        renew();
+        later.renew();
+        List<PendingOp.Edit> missing = new ArrayList<>();
+        for (PendingOp.Edit edit : edits) {
+            Channel channel = replacement.stores.resolve(edit.owner().path());
+            if (channel != null && later.lacksPlace(channel, edit.operation())
+                    && !lacksPlace(edit.owner(), edit.operation())) {
+                missing.add(edit);
+            }
+        }
+        return missing;
+    }
+
+    private boolean lacksPlace(Channel channel, ChannelOperation operation) {
+        DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
+        return kernel != null && kernel.lacksPlace(operation)
+                || !container.initial.all().containsValue(channel) && isDetached(channel);
+    }
+
     private boolean editsBehindHandles() {
         for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
             Channel channel = channels.next();

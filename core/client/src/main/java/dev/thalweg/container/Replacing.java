@@ -37,6 +37,8 @@ final class Replacing implements PendingOp.Owner {
     private final List<UnsentEdit> unsent = new ArrayList<>();
     /* The operations of `unsent`. They remain pending in the previous container, so that it never counts as saved. */
     private final List<PendingOp> refused = new ArrayList<>();
+    /* The edits that were sent again. */
+    private final List<PendingOp.Edit> repeated = new ArrayList<>();
     private final List<UnsentEdit> rejected = new ArrayList<>();
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
     private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
@@ -153,6 +155,10 @@ final class Replacing implements PendingOp.Owner {
             reason = recreated ? DELETED : "the service has lost edits that it had acknowledged";
             unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
         }
+        // No message has told either container about such a deletion.
+        for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, repeated)) {
+            refuse(edit, Returns.DELETED);
+        }
         unsent.addAll(container.submissions.refused);
         container.submissions.refused.clear();
         if (previous.store != null) {
@@ -188,6 +194,8 @@ final class Replacing implements PendingOp.Owner {
                     String refusal = submit(container, edit, sent, unchanged);
                     if (refusal != null) {
                         refuse(edit, refusal);
+                    } else if (edit instanceof PendingOp.Edit change && !change.automatic()) {
+                        repeated.add(change);
                     }
                 }
             });
@@ -261,7 +269,7 @@ final class Replacing implements PendingOp.Owner {
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
             case PendingOp.Stored stored -> stored.operation().unsent("").path().isEmpty() ? null
                     : "it was stored for an earlier state of the document";
-            case PendingOp.Repeated repeated -> submit(container, repeated.edit(), sent, unchanged);
+            case PendingOp.Repeated again -> submit(container, again.edit(), sent, unchanged);
         };
     }
 

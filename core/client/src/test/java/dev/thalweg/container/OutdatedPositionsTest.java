@@ -11,6 +11,7 @@ import static dev.thalweg.container.RepeatedEditsTest.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** A client has edits with positions, and the service has deleted messages that it lacks. */
 class OutdatedPositionsTest {
-    private final Rig rig = new Rig(OBJECTS, SharedTree.TYPE, SharedString.TYPE, SharedMatrix.TYPE, SharedMap.TYPE);
+    private final Rig rig = new Rig(OBJECTS, SharedTree.TYPE, SharedString.TYPE, SharedMatrix.TYPE, SharedMap.TYPE,
+            SharedDirectory.TYPE);
     private final Peer writer = rig.create();
     private final Container ben = writer.container;
     private final LossyService gapped = new LossyService(writer);
@@ -87,6 +89,32 @@ class OutdatedPositionsTest {
         assertThat(grid(ben).getCell(1, 0)).isEqualTo(JsonValue.of(7));
         assertThat(text(ben).getText()).isEqualTo("very old");
         assertThat(ben.channel(ada.path(created), SharedString.TYPE).getText()).isEqualTo("new");
+    }
+
+    @Test
+    void editsInPlacesThatWereDeletedMeanwhileAreReported() {
+        SharedMap map = ben.object("map", SharedMap.TYPE);
+        SharedString deleted = ben.create(SharedString.TYPE);
+        SharedString kept = ben.create(SharedString.TYPE);
+        SharedDirectory shelves = ben.create(SharedDirectory.TYPE);
+        shelves.createSubDirectory("top");
+        map.set("deleted", ben.handle(deleted).toJson());
+        map.set("kept", ben.handle(kept).toJson());
+        map.set("shelves", ben.handle(shelves).toJson());
+        rig.service.settle();
+        link.cut();
+        ada.channel(ben.path(deleted), SharedString.TYPE).insertText(0, "gone");
+        ada.channel(ben.path(kept), SharedString.TYPE).insertText(0, "here");
+        SharedDirectory own = ada.channel(ben.path(shelves), SharedDirectory.TYPE);
+        own.getSubDirectory("top").set("jar", JsonValue.of(1));
+        own.set("box", JsonValue.of(2));
+        map.delete("deleted");
+        shelves.deleteSubDirectory("top");
+
+        assertThat(returnAfterRetention()).extracting(UnsentEdit::path)
+                .containsExactly(ben.path(deleted), ben.path(shelves));
+        assertThat(kept.getText()).isEqualTo("here");
+        assertThat(shelves.get("box")).isEqualTo(JsonValue.of(2));
     }
 
     @Test

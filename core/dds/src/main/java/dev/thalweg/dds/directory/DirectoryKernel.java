@@ -281,6 +281,12 @@ final class DirectoryKernel
         deletedNodes.clear();
     }
 
+    @Override
+    public boolean lacksPlace(ChannelOperation operation) {
+        return (operation instanceof Set || operation instanceof CreateSubDirectory)
+                && visibleAt(((DirectoryOperation) operation).path()) == null;
+    }
+
     /** Returns and removes the events that occurred while operations were resubmitted. */
     List<DirectoryEvent> takeUnreported() {
         List<DirectoryEvent> taken = unreported;

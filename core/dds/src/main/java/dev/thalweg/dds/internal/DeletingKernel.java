@@ -6,8 +6,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
- * The kernel of a DDS in which another client can delete the place into which a pending operation writes. All methods take
- * the sequence number of the latest message.
+ * The kernel of a DDS in which another client can delete the place into which a pending operation writes. The sequence
+ * numbers are those of the latest message.
  */
 public interface DeletingKernel {
     /** A kernel that leaves this job to another object. */
@@ -27,4 +27,12 @@ public interface DeletingKernel {
      */
     void findDeleted(int sequenceNumber, List<ChannelOperation> pending,
             BiConsumer<ChannelOperation, BooleanSupplier> found);
+
+    /**
+     * Returns whether an operation, which another container may have made, adds content to a place that does not exist.
+     * Operations with positions are never repeated after a change, so this is always false for them.
+     */
+    default boolean lacksPlace(ChannelOperation operation) {
+        return false;
+    }
 }
