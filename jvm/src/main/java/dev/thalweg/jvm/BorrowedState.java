@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BorrowedState<T> implements AutoCloseable {
     private final JvmPlatform platform;
+    private final KeptStates states;
     private final Container container;
     private final T value;
     private final int sequenceNumber;
@@ -22,8 +23,10 @@ final class BorrowedState<T> implements AutoCloseable {
     private boolean closed;
 
     /** Called on the client's thread, as {@code giveBack} is later. */
-    BorrowedState(JvmPlatform platform, Container container, DocumentType<T> type, Runnable giveBack) {
+    BorrowedState(JvmPlatform platform, KeptStates states, Container container, DocumentType<T> type,
+            Runnable giveBack) {
         this.platform = platform;
+        this.states = states;
         this.container = container;
         this.giveBack = giveBack;
         value = type.in(container);
@@ -37,7 +40,7 @@ final class BorrowedState<T> implements AutoCloseable {
     <R extends @Nullable Object> R read(Function<? super T, ? extends R> reader) {
         return platform.<R>runAndWait(() -> {
             requireOpen();
-            return reader.apply(value);
+            return states.<R>returned(container, reader.apply(value));
         });
     }
 

@@ -235,7 +235,7 @@ final class DocumentOpener {
         CompletableFuture<R> result = platform.future();
         return this.<R>ask(result, outcome -> states.read(key, versions, Outcome.then(outcome, container -> {
             try {
-                outcome.succeeded(reader.apply(type.in(container)));
+                outcome.succeeded(states.<R>returned(container, reader.apply(type.in(container))));
             } catch (Throwable e) {
                 result.completeExceptionally(e);
             }
@@ -250,8 +250,8 @@ final class DocumentOpener {
         CompletableFuture<BorrowedState<T>> result = platform.future();
         return ask(result, outcome -> states.take(key, versions, Outcome.then(outcome, state -> {
             try {
-                outcome.succeeded(
-                        new BorrowedState<>(platform, state.container(), type, () -> states.giveBack(key, state)));
+                outcome.succeeded(new BorrowedState<>(platform, states, state.container(), type,
+                        () -> states.giveBack(key, state)));
             } catch (Throwable e) {
                 state.container().dispose();
                 result.completeExceptionally(e);

@@ -11,9 +11,11 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,8 @@ final class KeptStates {
     private final Map<Key, Kept> kept = new LinkedHashMap<>();
     /* For the documents that are being read, the reads that have arrived since. */
     private final Map<Key, List<Outcome<Container>>> waiting = new HashMap<>();
+    /* The containers in use that the application may still refer to afterwards. They must never change. */
+    private final Set<Container> exposed = new HashSet<>();
     private boolean closed;
 
     KeptStates(Timers timers) {
@@ -117,11 +121,20 @@ final class KeptStates {
         });
     }
 
+    /** Returns the result of a reader. If that can refer to the container, the container will not be kept. */
+    <R extends @Nullable Object> R returned(Container container, R result) {
+        if (!PlainValues.isPlain(result)) {
+            exposed.add(container);
+        }
+        return result;
+    }
+
     /** Keeps a state if that is worthwhile and there is room, and otherwise closes it. */
     void giveBack(Key key, LatestState state) {
         drop(key);
         long bytes = state.bytes();
-        if (closed || bytes < MIN_BYTES || bytes > MAX_BYTES || state.container().disposed()) {
+        if (exposed.remove(state.container()) || closed || bytes < MIN_BYTES || bytes > MAX_BYTES
+                || state.container().disposed()) {
             state.container().dispose();
             return;
         }

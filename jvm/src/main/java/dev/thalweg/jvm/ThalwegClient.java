@@ -229,8 +229,8 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * clients do not see it, and the service stores nothing.
      *
      * @param id     of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
-     * @param reader runs on the client's thread, and must not block. It cannot edit the document, and must not use
-     *               it after it has returned: a large one is kept for a minute, and updated for the next call
+     * @param reader runs on the client's thread, and must not block. It cannot edit the document, which is closed when
+     *               it returns. Only if it returns a plain value is a large one kept and updated for the next call
      * @return the result of the reader, or its exception; fails like {@link #openExisting(String, DocumentType)}
      */
     public <T, R extends @Nullable Object> CompletableFuture<R> read(String id, DocumentType<T> type,

@@ -40,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -99,13 +100,32 @@ class LargeDocumentsTest {
 
     @Test
     void aReadAppliesOnlyTheNewMessagesAlsoAcrossSummaries() throws Exception {
-        Container first = stored();
+        int first = stored();
         for (String text : List.of("a", "b")) {
             visit(board -> notes(board).insertText(0, text));
             summarize();
-            assertThat(stored()).isSameAs(first);
+            assertThat(stored()).isEqualTo(first);
         }
         assertThat(storedNotes()).startsWith("bafirst");
+    }
+
+    @Test
+    void aStructureThatAReadReturnsNeverChanges() {
+        record Result(List<SharedString> texts) {}
+        Result result = join(client.read(ID, BOARD, board -> new Result(List.of(notes(board)))));
+        visit(board -> notes(board).insertText(0, "then "));
+
+        assertThat(storedNotes()).startsWith("then first");
+        assertThat(result.texts().getFirst().getText()).startsWith("first");
+    }
+
+    @Test
+    void aRecordOfValuesLetsTheClientKeepTheDocument() {
+        record Result(int container, List<String> keys, Optional<JsonValue> card) {}
+        Result result = join(client.read(ID, BOARD, board -> new Result(System.identityHashCode(board),
+                List.copyOf(cards(board).keys()), Optional.ofNullable(cards(board).get("card 7")))));
+
+        assertThat(stored()).isEqualTo(result.container());
     }
 
     @Test
@@ -149,14 +169,14 @@ class LargeDocumentsTest {
             String resolution = join(client.read(ID, BOARD, board -> cards(board).get("resolved").toJson()));
             assertThat(resolution).contains("Former user");
         }
-        Container before = stored();
+        int before = stored();
         join(client.eraseHistory(ID));
-        assertThat(stored()).isNotSameAs(before);
+        assertThat(stored()).isNotEqualTo(before);
     }
 
     @Test
     void theStateOfAProjectionIsKeptAndDoesNotChangeDuringACall() throws Exception {
-        BlockingQueue<Container> states = new LinkedBlockingQueue<>();
+        BlockingQueue<Integer> states = new LinkedBlockingQueue<>();
         List<String> seen = new CopyOnWriteArrayList<>();
         var unused = client.project(Projection.of("notes", BOARD, id -> true, state -> {
             if (seen.isEmpty()) {
@@ -164,10 +184,10 @@ class LargeDocumentsTest {
                 seen.add(storedNotes().substring(0, 5));
             }
             seen.add(state.read(board -> notes(board).getText().substring(0, 5)));
-            states.add(state.read(board -> board));
+            states.add(state.read(System::identityHashCode));
         }).withPause(Duration.ZERO));
 
-        assertThat(states.poll(1, TimeUnit.MINUTES)).isNotNull().isSameAs(states.poll(1, TimeUnit.MINUTES));
+        assertThat(states.poll(1, TimeUnit.MINUTES)).isNotNull().isEqualTo(states.poll(1, TimeUnit.MINUTES));
         assertThat(seen).startsWith("then ", "first", "then ");
     }
 
@@ -340,8 +360,9 @@ class LargeDocumentsTest {
         until(() -> !latest().id().equals(before));
     }
 
-    private Container stored() {
-        return join(client.read(ID, BOARD, board -> board));
+    /* Identifies the container from which a read is answered. */
+    private int stored() {
+        return join(client.read(ID, BOARD, System::identityHashCode));
     }
 
     private String storedNotes() {
