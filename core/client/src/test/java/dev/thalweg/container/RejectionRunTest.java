@@ -182,7 +182,8 @@ class RejectionRunTest {
             container.onRejectedEdit(edit -> program.killed |= program.rejected.size() == 10);
         }
         offline(container, 80, i -> {
-            int bits = random.nextInt(1 << 12) & random.nextInt(1 << 12);
+            int mask = random.nextInt(1 << 12);
+            int bits = mask & random.nextInt(1 << 12);
             boolean forbidden = random.nextBoolean();
             container.runTransaction(() -> write(container, bits, JsonValue.of(forbidden ? "forbidden" : "v" + i)));
             if (!forbidden) {
