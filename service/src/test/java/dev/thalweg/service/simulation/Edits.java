@@ -390,8 +390,8 @@ final class Edits {
         RuntimeException cancelled = new RuntimeException("cancelled");
         try {
             container.runTransaction((Runnable) () -> {
-                any(IN_TRANSACTIONS).test(this);
-                any(IN_TRANSACTIONS).test(this);
+                var unusedFirst = any(IN_TRANSACTIONS).test(this);
+                var unusedSecond = any(IN_TRANSACTIONS).test(this);
                 throw cancelled;
             });
         } catch (RuntimeException e) {
