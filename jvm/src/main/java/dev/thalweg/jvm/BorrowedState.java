@@ -1,6 +1,6 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.LatestState;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.schema.DocumentType;
 import java.util.concurrent.CompletableFuture;
@@ -15,22 +15,21 @@ import org.jspecify.annotations.Nullable;
 final class BorrowedState<T> implements AutoCloseable {
     private final JvmPlatform platform;
     private final KeptStates states;
-    private final Container container;
+    private final KeptStates.Key key;
+    private final LatestState state;
     private final T value;
     private final int sequenceNumber;
-    private final Runnable giveBack;
     /* Used on the client's thread. */
     private boolean closed;
 
-    /** Called on the client's thread, as {@code giveBack} is later. */
-    BorrowedState(JvmPlatform platform, KeptStates states, Container container, DocumentType<T> type,
-            Runnable giveBack) {
+    /** Called on the client's thread. */
+    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, LatestState state, DocumentType<T> type) {
         this.platform = platform;
         this.states = states;
-        this.container = container;
-        this.giveBack = giveBack;
-        value = type.in(container);
-        sequenceNumber = container.sequenceNumber();
+        this.key = key;
+        this.state = state;
+        value = type.in(state.container());
+        sequenceNumber = state.container().sequenceNumber();
     }
 
     int sequenceNumber() {
@@ -40,20 +39,20 @@ final class BorrowedState<T> implements AutoCloseable {
     <R extends @Nullable Object> R read(Function<? super T, ? extends R> reader) {
         return platform.<R>runAndWait(() -> {
             requireOpen();
-            return states.<R>returned(container, reader.apply(value));
+            return states.<R>returned(state, reader.apply(value));
         });
     }
 
     CompletableFuture<byte[]> readBlob(Handle handle) {
         return platform.runAndWait(() -> {
             requireOpen();
-            return platform.<byte[]>ask(outcome -> container.readBlob(handle, outcome));
+            return platform.<byte[]>ask(outcome -> state.container().readBlob(handle, outcome));
         });
     }
 
     private void requireOpen() {
         if (closed) {
-            throw new IllegalStateException("document " + container.documentId() + " is closed");
+            throw new IllegalStateException("document " + key.documentId() + " is closed");
         }
     }
 
@@ -62,7 +61,7 @@ final class BorrowedState<T> implements AutoCloseable {
         platform.execute(() -> {
             if (!closed) {
                 closed = true;
-                giveBack.run();
+                states.giveBack(key, state);
             }
         });
     }

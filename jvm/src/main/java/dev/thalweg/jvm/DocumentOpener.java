@@ -233,9 +233,9 @@ final class DocumentOpener {
         DocumentUrl url = settings.locate(idOrUrl);
         KeptStates.Key key = new KeptStates.Key(url.endpoint(), url.documentId(), type.schema(), "");
         CompletableFuture<R> result = platform.future();
-        return this.<R>ask(result, outcome -> states.read(key, versions, Outcome.then(outcome, container -> {
+        return this.<R>ask(result, outcome -> states.read(key, versions, Outcome.then(outcome, state -> {
             try {
-                outcome.succeeded(states.<R>returned(container, reader.apply(type.in(container))));
+                outcome.succeeded(states.<R>returned(state, reader.apply(type.in(state.container()))));
             } catch (Throwable e) {
                 result.completeExceptionally(e);
             }
@@ -250,8 +250,7 @@ final class DocumentOpener {
         CompletableFuture<BorrowedState<T>> result = platform.future();
         return ask(result, outcome -> states.take(key, versions, Outcome.then(outcome, state -> {
             try {
-                outcome.succeeded(new BorrowedState<>(platform, states, state.container(), type,
-                        () -> states.giveBack(key, state)));
+                outcome.succeeded(new BorrowedState<>(platform, states, key, state, type));
             } catch (Throwable e) {
                 state.container().dispose();
                 result.completeExceptionally(e);

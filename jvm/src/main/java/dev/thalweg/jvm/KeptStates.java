@@ -1,6 +1,5 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.internal.LatestState;
@@ -44,9 +43,9 @@ final class KeptStates {
     /* The least recently used one first. A state that is being updated or used is not here. */
     private final Map<Key, Kept> kept = new LinkedHashMap<>();
     /* For the documents that are being read, the reads that have arrived since. */
-    private final Map<Key, List<Outcome<Container>>> waiting = new HashMap<>();
-    /* The containers in use that the application may still refer to afterwards. They must never change. */
-    private final Set<Container> exposed = new HashSet<>();
+    private final Map<Key, List<Outcome<LatestState>>> waiting = new HashMap<>();
+    /* The states in use that the application may still refer to afterwards. They must never change. */
+    private final Set<LatestState> exposed = new HashSet<>();
     private boolean closed;
 
     KeptStates(Timers timers) {
@@ -54,11 +53,11 @@ final class KeptStates {
     }
 
     /**
-     * Passes a container with all stored edits to a reader, which may use it only during that call. Reads that arrive
+     * Passes a state with all stored edits to a reader, which may use it only during that call. Reads that arrive
      * while an earlier one waits for the service share the next request.
      */
-    void read(Key key, DocumentVersions source, Outcome<Container> reader) {
-        List<Outcome<Container>> later = waiting.get(key);
+    void read(Key key, DocumentVersions source, Outcome<LatestState> reader) {
+        List<Outcome<LatestState>> later = waiting.get(key);
         if (later == null) {
             read(key, source, List.of(reader));
         } else {
@@ -66,13 +65,13 @@ final class KeptStates {
         }
     }
 
-    private void read(Key key, DocumentVersions source, List<Outcome<Container>> readers) {
-        List<Outcome<Container>> later = new ArrayList<>();
+    private void read(Key key, DocumentVersions source, List<Outcome<LatestState>> readers) {
+        List<Outcome<LatestState>> later = new ArrayList<>();
         waiting.put(key, later);
         Outcome<LatestState> outcome = new Outcome<>() {
             @Override
             public void succeeded(LatestState state) {
-                readers.forEach(reader -> reader.succeeded(state.container()));
+                readers.forEach(reader -> reader.succeeded(state));
                 giveBack(key, state);
                 proceed();
             }
@@ -122,22 +121,25 @@ final class KeptStates {
     }
 
     /** Returns the result of a reader. If that can refer to the container, the container will not be kept. */
-    <R extends @Nullable Object> R returned(Container container, R result) {
-        if (!PlainValues.isPlain(result)) {
-            exposed.add(container);
+    <R extends @Nullable Object> R returned(LatestState state, R result) {
+        if (isWorthKeeping(state) && !PlainValues.isPlain(result)) {
+            exposed.add(state);
         }
         return result;
+    }
+
+    private static boolean isWorthKeeping(LatestState state) {
+        return state.bytes() >= MIN_BYTES && state.bytes() <= MAX_BYTES;
     }
 
     /** Keeps a state if that is worthwhile and there is room, and otherwise closes it. */
     void giveBack(Key key, LatestState state) {
         drop(key);
-        long bytes = state.bytes();
-        if (exposed.remove(state.container()) || closed || bytes < MIN_BYTES || bytes > MAX_BYTES
-                || state.container().disposed()) {
+        if (exposed.remove(state) || closed || !isWorthKeeping(state) || state.container().disposed()) {
             state.container().dispose();
             return;
         }
+        long bytes = state.bytes();
         kept.put(key, new Kept(state, bytes, timers.schedule(IDLE_MILLIS, () -> drop(key))));
         BYTES.addAndGet(bytes);
         while (BYTES.get() > MAX_BYTES && !kept.isEmpty()) {
