@@ -155,7 +155,7 @@ final class Replacing implements PendingOp.Owner {
             reason = recreated ? DELETED : "the service has lost edits that it had acknowledged";
             unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
         }
-        // No message has told either container about such a deletion.
+        // Neither container has received a message about such a deletion.
         for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, repeated)) {
             refuse(edit, Returns.DELETED);
         }

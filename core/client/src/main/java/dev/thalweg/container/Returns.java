@@ -140,7 +140,7 @@ final class Returns {
     /**
      * Adds an edit whose place the current message has deleted.
      *
-     * @param missing tells later whether that is still so
+     * @param missing checks later whether that is still so
      * @param before  see {@link Keeper#capture}
      */
     void deleted(UnsentEdit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {

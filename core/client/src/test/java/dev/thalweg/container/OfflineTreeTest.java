@@ -155,7 +155,7 @@ class OfflineTreeTest {
     }
 
     @Test
-    void closingTellsThePostponedEvents() {
+    void closingDeliversThePostponedEvents() {
         write(ada, 0, EDITS);
         write(ben, EDITS, EDITS);
         int middle = ben.container.sequenceNumber() - EDITS / 2;

@@ -56,7 +56,7 @@ final class Edits {
         container = tab.container;
     }
 
-    /** Makes an edit in a turn of its own, and tells the oracle what the user has seen it do. */
+    /** Makes an edit in a turn of its own, and reports to the oracle what the user has seen it do. */
     static boolean make(World world, Tab tab, Random random, Predicate<Edits> edit) {
         if (!tab.isOpen() || tab.container.readOnly()) {
             return false;

@@ -87,7 +87,7 @@ final class Node implements DocumentHost, ServerMonitor {
                 new Platform(threads, world.ids, null, null));
     }
 
-    /** Tells the oracle whose edits the next connection makes. */
+    /** Sets the author of the next connection for the oracle. */
     void expect(Oracle.Author author) {
         connecting = author;
     }

@@ -38,7 +38,7 @@ final class Oracle {
         final String name;
         final User owner;
         final Set<String> places = new HashSet<>();
-        /** Whether its program has ended before the item was stored anywhere, or was told that it has failed. */
+        /** Whether its program has ended before the item was stored anywhere, or its upload has not succeeded. */
         boolean abandoned;
         /** Whether the service's document has ever had it. */
         boolean arrived;

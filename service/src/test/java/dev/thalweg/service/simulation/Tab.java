@@ -65,7 +65,7 @@ final class Tab {
                 world.call(name + " opens", program, result -> {
                     stored = result;
                     opened(result.container());
-                    stored.onFailure(failure -> world.note(name + " is told: " + failure.message()));
+                    stored.onFailure(failure -> world.note(name + " cannot store: " + failure.message()));
                     stored.onUnsentWork((work, received) -> {
                         receive(work.document(), work.edits());
                         received.succeeded(true);

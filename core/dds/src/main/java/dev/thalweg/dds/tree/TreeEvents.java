@@ -84,7 +84,7 @@ final class TreeEvents {
         }
     }
 
-    /** Tells the postponed events, if there are any. */
+    /** Delivers the postponed events, if there are any. */
     void afterMessages() {
         if (postponed) {
             postponed = false;

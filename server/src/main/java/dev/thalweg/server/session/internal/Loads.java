@@ -54,7 +54,7 @@ public final class Loads {
      */
     @FunctionalInterface
     public interface Work<T extends @Nullable Object, X extends Exception> {
-        /** Does the work, and tells the load what it reads. */
+        /** Does the work, and reports to the load what it reads. */
         T run(Load load) throws StoreException, ProtocolException, X;
     }
 

@@ -39,7 +39,7 @@ class ClusterDocumentsTest {
     private final Queue<Runnable> network = new ArrayDeque<>();
     private final List<Arrival> requests = new ArrayList<>();
     private final List<NodeMessage> sent = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> notified = new ArrayList<>();
     private ServiceCluster cluster;
     private ClusterDocuments documents;
     private NodeLink near;
@@ -64,12 +64,12 @@ class ClusterDocumentsTest {
 
         @Override
         public void connected(DocumentConnection connection) {
-            told.add("connected");
+            notified.add("connected");
         }
 
         @Override
         public void refused(ConnectError error) {
-            told.add("refused");
+            notified.add("refused");
         }
 
         @Override
@@ -79,12 +79,12 @@ class ClusterDocumentsTest {
 
         @Override
         public void send(Frame frame) {
-            told.add("frame");
+            notified.add("frame");
         }
 
         @Override
         public void close(String reason) {
-            told.add("closed");
+            notified.add("closed");
         }
     }
 
@@ -114,7 +114,7 @@ class ClusterDocumentsTest {
             receive(new RelayMessage.Accepted(number, "ada", true, true));
             receive(new RelayMessage.Refused(number, SUSPENDED));
 
-            assertThat(told).containsExactly("connected");
+            assertThat(notified).containsExactly("connected");
             assertThat(sent).isEmpty();
         });
     }
@@ -126,7 +126,7 @@ class ClusterDocumentsTest {
             receive(new RelayMessage.Refused(number, SUSPENDED));
             receive(new RelayMessage.Accepted(number, "ada", true, true));
 
-            assertThat(told).containsExactly("refused");
+            assertThat(notified).containsExactly("refused");
             assertThat(sent).containsExactly(new RelayMessage.Left(number), new RelayMessage.Left(number));
         });
     }
