@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * accepts edits again before the fault is repaired, and the projection's table ends equal to the documents.
  */
 @Tag("processes")
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "suspends processes with signals")
 class InstanceFaultsTest {
     private static final Path OUTPUT = Path.of("target", "cluster");
     private static final int DOCUMENTS = 6;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of the manual after PostgreSQL was recovered from its archived log to an earlier point. */
 @Tag("processes")
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "controls PostgreSQL with the commands of Unix")
 class PointInTimeRecoveryTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String KEY = "a key for the recovery of a database";

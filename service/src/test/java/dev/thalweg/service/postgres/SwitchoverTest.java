@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A standby server takes over, or the database is read-only for a while. Clients continue, and lose no edit. */
 @Tag("processes")
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "controls PostgreSQL with the commands of Unix")
 class SwitchoverTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
