@@ -8,6 +8,8 @@
  * Every failure is an {@link Error} with a `code`, see {@link ThalwegError}.
  *
  * Contents: values and errors, client and container, audience, the data structures, typed values, presence, undo and redo.
+ *
+ * This is one file because it declares one module: the types refer to each other, and other modules extend them by its name.
  */
 
 /**

@@ -1,3 +1,5 @@
+// This is one class because it is the released entry point, whose methods cannot move. Almost half of it is Javadoc.
+// The work belongs in the classes to which it delegates, such as DocumentOpener and DocumentManager.
 package dev.thalweg.jvm;
 
 import dev.thalweg.container.ChannelTypes;
