@@ -23,7 +23,8 @@ final class BorrowedState<T> implements AutoCloseable {
     private boolean closed;
 
     /** Called on the client's thread. */
-    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, LatestState state, DocumentType<T> type) {
+    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, LatestState state,
+            DocumentType<T> type) {
         this.platform = platform;
         this.states = states;
         this.key = key;
