@@ -64,7 +64,7 @@ class ModulePathIT {
     private List<String> run(String module, List<String> jars, List<String> sources, String main, String... arguments)
             throws IOException {
         Matcher declared = Pattern.compile("module " + Pattern.quote(module) + " \\{[^}]*}")
-                .matcher(Files.readString(ROOT.resolve("docs/java.md")));
+                .matcher(Files.readString(ROOT.resolve("docs/reference/clients.md")));
         assertThat(declared.find()).as("the declaration of %s", module).isTrue();
         String path = String.join(File.pathSeparator, jars);
         Path classes = folder.resolve("classes");

@@ -285,7 +285,7 @@ class SpringInstancesIT {
     /* Starts nginx with the configuration of the manual, and returns its port. */
     private int startProxy(String nginx, Path folder, Instance first, Instance second) throws Exception {
         int port = ChildProcess.freePort();
-        String manual = Files.readString(ROOT.resolve("docs/spring-boot.md"));
+        String manual = Files.readString(ROOT.resolve("docs/reference/spring-boot.md"));
         int start = manual.indexOf("upstream application {");
         String site = manual.substring(start, manual.indexOf("```", start))
                 .replace("10.0.0.1:8080", "127.0.0.1:" + first.port)

@@ -146,7 +146,7 @@ class SetupTest {
 
         assertThat(described).filteredOn(name -> name.startsWith("thalweg."))
                 .containsExactlyInAnyOrderElementsOf(names);
-        assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md")))
+        assertThat(Files.readString(ROOT.resolve("docs/reference/spring-boot.md")))
                 .contains(names.stream().map(name -> "`" + name.substring("thalweg.".length()) + "`").toList());
     }
 
