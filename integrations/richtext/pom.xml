@@ -68,7 +68,7 @@
     <dependency>
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-jvm</artifactId>
-      <!-- Only RichTextChanges needs it, and its callers have it. -->
+      <!-- Only RichTextChanges and Suggestions need it, and their callers have it. -->
       <optional>true</optional>
     </dependency>
     <dependency>

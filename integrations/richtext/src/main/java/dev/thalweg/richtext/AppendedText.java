@@ -9,12 +9,14 @@ import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The blocks that one writer has added to a text. It follows them through all changes, and revises only them. */
 final class AppendedText {
     private final CollaborativeText text;
+    private final Editing editing;
     private final Subscription subscription;
     /* What the writer has written, as if nobody else had edited it: one run for each UTF-16 code unit. */
     private final List<Run> written = new ArrayList<>();
@@ -22,13 +24,14 @@ final class AppendedText {
     /* Records the change that is being applied. */
     private @Nullable Runnable unrecorded;
 
-    AppendedText(CollaborativeText text, int position) {
+    AppendedText(CollaborativeText text, int position, Editing editing) {
         if (position < 0 || position > text.length()) {
             throw new IllegalArgumentException("position must be from 0 to " + text.length() + ", was " + position);
         } else if (text.readOnly()) {
             throw new IllegalStateException("the text is read-only");
         }
         this.text = text;
+        this.editing = editing;
         stretches = Ownership.at(position, text.length());
         subscription = text.subscribe(this::changed);
     }
@@ -100,10 +103,10 @@ final class AppendedText {
 
     private void moveToBoundary() {
         int position = Ownership.length(stretches.stream().takeWhile(each -> each.kind() == Kind.FOREIGN).toList());
-        int boundary = BlockBoundary.atOrAfter(text, position);
-        String newline = BlockBoundary.isOpen(text, boundary) ? "\n" : "";
-        Delta edits = new Delta().add(new TextEdit.Retain(boundary)).add(new TextEdit.Insert(newline));
-        List<TextEdit> separation = BlockBoundary.separation(text, boundary);
+        int boundary = BlockBoundary.atOrAfter(text, position, editing);
+        String newline = BlockBoundary.isOpen(text, boundary, editing) ? "\n" : "";
+        Delta edits = new Delta().add(new TextEdit.Retain(boundary)).add(editing.insert(newline, JsonObject.EMPTY));
+        List<TextEdit> separation = BlockBoundary.separation(text, boundary, editing);
         separation.forEach(edits::add);
         int length = text.length() + newline.length()
                 + (int) separation.stream().filter(TextEdit.Insert.class::isInstance).count();
@@ -150,13 +153,16 @@ final class AppendedText {
 
         /* It directly follows the previous written character, so what a user types at the end stays at the end. */
         void insert(Run character) {
-            edits.add(new TextEdit.Insert(character.text(), character.attributes()));
+            edits.add(editing.insert(character.text(), character.attributes()));
             ownership.add(Kind.OWN, 1);
         }
 
         void delete() {
             if (takeWritten(1).kind() == Kind.OWN) {
-                edits.add(new TextEdit.Delete(1));
+                TextEdit deletion = editing.delete(1, stored());
+                edits.add(deletion);
+                // A character that an editor has accepted meanwhile is only suggested for deletion.
+                ownership.add(Kind.FOREIGN, deletion instanceof TextEdit.Retain ? 1 : 0);
                 position++;
             }
         }
@@ -178,8 +184,13 @@ final class AppendedText {
             if (before.equals(after)) {
                 return JsonObject.EMPTY;
             }
-            JsonObject stored = ((TextEdit.Insert) text.contents(position, position + 1).getFirst()).attributes();
-            return Parts.changes(stored, Attributes.merge(before, after, Parts.combine(stored)));
+            JsonObject shown = Objects.requireNonNullElse(editing.shown(stored()), JsonObject.EMPTY);
+            JsonObject changes = Parts.changes(shown, Attributes.merge(before, after, Parts.combine(shown)));
+            return Objects.requireNonNullElse(editing.format(stored(), changes), JsonObject.EMPTY);
+        }
+
+        private JsonObject stored() {
+            return ((TextEdit.Insert) text.contents(position, position + 1).getFirst()).attributes();
         }
 
         private Stretch takeWritten(int limit) {

@@ -74,6 +74,16 @@ final class Attributes {
         return changes;
     }
 
+    /** Returns an object with some members set, or removed if their new value is null. */
+    static JsonObject changed(JsonObject object, JsonObject changes) {
+        JsonObject result = object;
+        for (int i = 0; i < changes.size(); i++) {
+            result = changes.value(i) instanceof JsonNull ? without(result, changes.name(i))
+                    : result.with(changes.name(i), changes.value(i));
+        }
+        return result;
+    }
+
     /** Applies the differences between two objects to a third, also inside nested objects. */
     static JsonObject merge(JsonObject before, JsonObject after, JsonObject stored) {
         JsonObject changes = difference(before, after);

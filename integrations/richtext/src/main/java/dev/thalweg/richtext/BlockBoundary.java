@@ -7,6 +7,7 @@ import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Finds a place outside of all containers at which blocks can be inserted without changing their neighbours. */
@@ -14,13 +15,15 @@ final class BlockBoundary {
     private BlockBoundary() {}
 
     /** Returns the start of the first outermost block or container at or after a position, or else the text's length. */
-    static int atOrAfter(CollaborativeText text, int position) {
+    static int atOrAfter(CollaborativeText text, int position, Editing editing) {
         if (position < text.length()) {
+            ShownText shown = new ShownText(text.contents(), editing);
+            int first = shown.shownPosition(position);
             // The open schema also knows the containers of applications.
-            for (List<Block> child : Block.children(BlockReader.read(new Schema(Set.of(), true), text.contents()), 0)) {
+            for (List<Block> child : Block.children(BlockReader.read(new Schema(Set.of(), true), shown.contents()), 0)) {
                 int start = child.stream().mapToInt(Block::start).filter(at -> at != Run.NOT_STORED).min().orElse(-1);
-                if (start >= position) {
-                    return start;
+                if (start >= first) {
+                    return shown.storedPosition(start);
                 }
             }
         }
@@ -28,21 +31,27 @@ final class BlockBoundary {
     }
 
     /** Returns whether the block before a boundary lacks its {@code \n}. */
-    static boolean isOpen(CollaborativeText text, int boundary) {
-        return boundary > 0 && !characterAt(text, boundary - 1).text().equals("\n");
+    static boolean isOpen(CollaborativeText text, int boundary, Editing editing) {
+        int end = boundary;
+        while (end > 0 && editing.shown(characterAt(text, end - 1).attributes()) == null) {
+            end--;
+        }
+        return end > 0 && !characterAt(text, end - 1).text().equals("\n");
     }
 
     /** Returns the edit, at a boundary, after which the next block stays outside of the containers of any block before it. */
-    static List<TextEdit> separation(CollaborativeText text, int boundary) {
+    static List<TextEdit> separation(CollaborativeText text, int boundary, Editing editing) {
         if (boundary == text.length()) {
             return List.of();
         }
         Run next = characterAt(text, boundary);
-        if (!next.startsBlock()) {
-            return List.of(new TextEdit.Insert(Schema.MARKER, Block.PARAGRAPH));
+        JsonObject shown = Objects.requireNonNull(editing.shown(next.attributes()));
+        if (!new Run(next.text(), shown).startsBlock()) {
+            return List.of(editing.insert(Schema.MARKER, Block.PARAGRAPH));
         }
-        return List.of(new TextEdit.Retain(1,
-                Parts.changes(next.attributes(), beginningContainer(Parts.combine(next.attributes())))));
+        JsonObject changes = editing.format(next.attributes(),
+                Parts.changes(shown, beginningContainer(Parts.combine(shown))));
+        return changes == null ? List.of() : List.of(new TextEdit.Retain(1, changes));
     }
 
     /** Returns the attributes of a marker whose outermost container does not continue that of the previous block. */

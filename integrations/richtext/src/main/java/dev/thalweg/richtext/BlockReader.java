@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.Container.Kind;
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -21,10 +22,11 @@ final class BlockReader {
         this.schema = schema;
     }
 
+    /** Reads the base of some contents. The positions of the blocks do not count suggested insertions. */
     static List<Block> read(Schema schema, List<TextEdit> contents) {
         BlockReader reader = new BlockReader(schema);
         int position = 0;
-        for (TextEdit edit : contents) {
+        for (TextEdit edit : SuggestionKeys.base(contents)) {
             TextEdit.Insert insert = (TextEdit.Insert) edit;
             reader.read(insert.text(), Parts.combine(insert.attributes()), position);
             position += insert.text().length();

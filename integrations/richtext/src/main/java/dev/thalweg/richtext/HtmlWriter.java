@@ -207,6 +207,8 @@ final class HtmlWriter {
     private void author(Trace trace) {
         attribute("data-author", JsonValue.of(trace.by().id()));
         attribute("title", JsonValue.of(trace.by().name().isEmpty() ? trace.by().id() : trace.by().name()));
+        String suggestion = trace.by().suggestion();
+        attribute("data-suggestion", suggestion == null ? null : JsonValue.of(suggestion));
     }
 
     /* A player is written as a link, because a frame would run a page that another user has chosen. */

@@ -23,7 +23,8 @@ public final class MarkdownAppender {
     private boolean finished;
 
     MarkdownAppender(CollaborativeText text, int position) {
-        target = new AppendedText(text, position);
+        target = text instanceof SuggestingText view ? view.append(position)
+                : new AppendedText(text, position, Editing.DIRECT);
     }
 
     /**

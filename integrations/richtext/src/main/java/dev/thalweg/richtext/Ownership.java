@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ final class Ownership {
             switch (edit) {
                 case TextEdit.Retain retain -> text.pass(retain.length(), false);
                 case TextEdit.Delete delete -> text.pass(delete.length(), true);
-                case TextEdit.Insert insert -> text.insertForeign(insert.text());
+                case TextEdit.Insert insert -> text.insertForeign(insert);
             }
         }
         return text.result();
@@ -64,10 +65,12 @@ final class Ownership {
 
     /*
      * The writer's last character is the \n of its last block. If a user splits that block at its end, the new \n takes
-     * this role. Otherwise the writer's next blocks would follow the user's new one.
+     * this role. Otherwise the writer's next blocks would follow the user's new one. A suggested \n cannot take it,
+     * because it may be declined.
      */
-    private void insertForeign(String inserted) {
-        int newline = inserted.indexOf('\n');
+    private void insertForeign(TextEdit.Insert insert) {
+        String inserted = insert.text();
+        int newline = SuggestionKeys.isInserted(insert.attributes()) ? -1 : inserted.indexOf('\n');
         if (newline < 0 || !ahead.stream().filter(each -> each.kind() != Kind.FOREIGN).toList()
                 .equals(List.of(new Stretch(Kind.OWN, 1)))) {
             add(Kind.FOREIGN, inserted.length());

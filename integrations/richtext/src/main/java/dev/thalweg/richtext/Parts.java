@@ -65,7 +65,12 @@ final class Parts {
     }
 
     private static boolean isPart(String key, @Nullable JsonValue value) {
-        return value instanceof JsonArray && key.indexOf('.') > 0 && !key.startsWith("$.");
+        return value instanceof JsonArray && isPartName(key);
+    }
+
+    /** Returns whether a key has the form of a part or a check. */
+    static boolean isPartName(String key) {
+        return key.indexOf('.') > 0 && !key.startsWith("$.") && !key.startsWith("$null.");
     }
 
     private static JsonValue orNull(@Nullable JsonValue value) {

@@ -61,7 +61,8 @@ public final class RichTextChanges {
      *
      * <p>Content is in {@code <ins>} or {@code <del>}, and in {@code <span data-change="formatted">} if only its
      * formatting differs. Blocks and containers can have {@code data-change}, too. All of these have the name of the
-     * user as {@code title}, and the id as {@code data-author}.
+     * user as {@code title}, and the id as {@code data-author}. Pending {@link Suggestions} are left out, and an accepted
+     * one counts as a change by the user who has accepted it.
      *
      * @param id   of the document
      * @param from the sequence number of the earlier point
@@ -111,7 +112,7 @@ public final class RichTextChanges {
     }
 
     private static String write(List<TextEdit> earlier, List<Step> steps, List<TextEdit> later) {
-        TrackedText text = new TrackedText(earlier);
+        TrackedBase text = new TrackedBase(earlier);
         for (Step step : steps) {
             atFirstPlace(step.changes, false).forEach(change -> apply(text, change, step.by));
             List<TextChange> listed = atFirstPlace(step.changes, true);
@@ -121,7 +122,7 @@ public final class RichTextChanges {
         }
         // The history does not list the edits of a new string to which nothing refers yet.
         text.become(later, Stamp.UNKNOWN);
-        return write(text);
+        return write(text.base);
     }
 
     static String write(TrackedText text) {
@@ -139,7 +140,7 @@ public final class RichTextChanges {
         return some.stream().filter(change -> change.place.equals(some.getFirst().place)).toList();
     }
 
-    private static void apply(TrackedText text, TextChange change, Stamp by) {
+    private static void apply(TrackedBase text, TextChange change, Stamp by) {
         boolean inserts = change.kind() == Change.Kind.INSERT;
         boolean removes = change.kind() == Change.Kind.REMOVE;
         TextEdit.Insert content = change.content();
@@ -153,7 +154,7 @@ public final class RichTextChanges {
         } else if (removes) {
             text.delete(change.position(), length, by);
         } else {
-            text.format(change.position(), length, content.attributes(), by);
+            text.format(change.position(), content, by);
         }
     }
 

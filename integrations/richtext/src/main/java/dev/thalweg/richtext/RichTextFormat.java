@@ -109,7 +109,8 @@ public final class RichTextFormat {
         if (text.readOnly()) {
             throw new IllegalStateException("the text is read-only");
         }
-        List<TextEdit> contents = text.contents();
+        ShownText base = new ShownText(text.contents(), Editing.DIRECT);
+        List<TextEdit> contents = base.contents();
         List<Block> stored = BlockReader.read(schema, contents);
         Version after = read(revised, stored);
         // The format omits the same things from both versions, so they are no differences and stay stored.
@@ -117,7 +118,7 @@ public final class RichTextFormat {
         List<TextEdit> edits = EditWriter.write(contents,
                 new Revision(format, before.blocks(), after.blocks(), stored).drafts());
         if (!edits.isEmpty()) {
-            text.apply(edits);
+            text.apply(base.translate(edits, Editing.DIRECT));
         }
         return after.omissions();
     }

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  * results are immutable and can be used anywhere, and their time grows with the length of the whole text. Only
  * {@link #append}, for Markdown that arrives in chunks, differs in both.
  *
+ * <p>They read and write the text without its pending {@link Suggestions}. A suggestion is lost only where an edit deletes
+ * the characters or sets the attribute that it would change; suggested insertions always stay.
+ *
  * <p>The methods that set a text write only differences, as one change, so that what others type meanwhile is kept.
  * They also keep what the format cannot express, unless its block is deleted. They throw an
  * {@link IllegalArgumentException} and change nothing if the input has more than 1,000,000 characters, 100,000 blocks,

@@ -27,18 +27,24 @@ final class TrackedText {
     /**
      * A user at the time of an edit.
      *
-     * @param time null if the author is unknown
+     * @param time       null if the author is unknown
+     * @param suggestion its id, if the edit is only suggested
      */
-    record Stamp(String id, String name, @Nullable Instant time) {
+    record Stamp(String id, String name, @Nullable Instant time, @Nullable String suggestion) {
         static final Stamp UNKNOWN = new Stamp("", "", null);
+
+        Stamp(String id, String name, @Nullable Instant time) {
+            this(id, name, time, null);
+        }
     }
 
     /** A change of some characters. */
     record Trace(Kind kind, Stamp by) {
-        /** Returns whether both are absent, or have the same kind and author. */
+        /** Returns whether both are absent, or have the same kind, author and suggestion. */
         static boolean alike(@Nullable Trace one, @Nullable Trace other) {
             return one == null || other == null ? one == null && other == null
-                    : one.kind == other.kind && one.by.id.equals(other.by.id) && one.by.name.equals(other.by.name);
+                    : one.kind == other.kind && one.by.id.equals(other.by.id) && one.by.name.equals(other.by.name)
+                            && Objects.equals(one.by.suggestion, other.by.suggestion);
         }
 
         /** Returns the later one of two that are alike. */
@@ -118,10 +124,10 @@ final class TrackedText {
         Trace trace = new Trace(Kind.FORMATTED, by);
         JsonObject shown = Parts.combine(attributes);
         change(position, count, unit -> {
-            unit.attributes = attributes;
-            if (!unit.is(Kind.INSERTED)) {
+            if (!unit.is(Kind.INSERTED) && !unit.attributes.equals(attributes)) {
                 unit.trace = shown.equals(Parts.combine(unit.original)) ? null : trace;
             }
+            unit.attributes = attributes;
         }, false);
     }
 

@@ -22,8 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The fixtures that the reader in JavaScript shares. */
 class ReadingTest {
     static List<Named<JsonObject>> fixtures() throws IOException, ProtocolException {
+        return read("/reading.json");
+    }
+
+    static List<Named<JsonObject>> read(String resource) throws IOException, ProtocolException {
         List<Named<JsonObject>> fixtures = new ArrayList<>();
-        try (InputStream file = ReadingTest.class.getResourceAsStream("/reading.json")) {
+        try (InputStream file = ReadingTest.class.getResourceAsStream(resource)) {
             JsonValue all = JsonValue.parse(new String(file.readAllBytes(), StandardCharsets.UTF_8));
             for (JsonValue fixture : ((JsonArray) all).values()) {
                 fixtures.add(Named.of(((JsonObject) fixture).string("name"), (JsonObject) fixture));
@@ -32,14 +36,19 @@ class ReadingTest {
         return fixtures;
     }
 
+    static List<TextEdit> contents(JsonArray insertions) throws ProtocolException {
+        List<TextEdit> contents = new ArrayList<>();
+        for (JsonValue value : insertions.values()) {
+            JsonObject insertion = (JsonObject) value;
+            contents.add(new TextEdit.Insert(insertion.string("insert"), Attributes.object(insertion, "attributes")));
+        }
+        return contents;
+    }
+
     @ParameterizedTest
     @MethodSource("fixtures")
     void bothTextsAreReadAsSpecifiedAndSettingTheirExportWritesNothing(JsonObject fixture) throws ProtocolException {
-        List<TextEdit> stored = new ArrayList<>();
-        for (JsonValue value : fixture.array("stored").values()) {
-            JsonObject insertion = (JsonObject) value;
-            stored.add(new TextEdit.Insert(insertion.string("insert"), Attributes.object(insertion, "attributes")));
-        }
+        List<TextEdit> stored = contents(fixture.array("stored"));
         for (Replicas.Kind kind : Replicas.Kind.values()) {
             Replicas replicas = Replicas.of(kind);
             replicas.user().apply(stored);

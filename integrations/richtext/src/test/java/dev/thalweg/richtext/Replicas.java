@@ -28,7 +28,7 @@ record Replicas(CollaborativeText backend, CollaborativeText user, Runnable deli
     }
 
     static Replicas of(Kind kind) {
-        return kind == Kind.SHARED_STRING ? sharedString() : localFirst();
+        return kind == Kind.SHARED_STRING ? strings().collaborative() : localFirst();
     }
 
     static CollaborativeText newText() {
@@ -52,7 +52,14 @@ record Replicas(CollaborativeText backend, CollaborativeText user, Runnable deli
         });
     }
 
-    private static Replicas sharedString() {
+    /** One string in two clients. */
+    record Strings(SharedString backend, SharedString user, Runnable delivery) {
+        Replicas collaborative() {
+            return new Replicas(backend.collaborative(), user.collaborative(), delivery);
+        }
+    }
+
+    static Strings strings() {
         ContainerSchema schema = ContainerSchema.builder().object("text", SharedString.TYPE).build();
         LoopbackTimers timers = new LoopbackTimers();
         LoopbackIds ids = new LoopbackIds(3);
@@ -65,8 +72,8 @@ record Replicas(CollaborativeText backend, CollaborativeText user, Runnable deli
         List<Container> loaded = new ArrayList<>();
         Container.load(services.get(), backend.documentId(), schema, Outcome.then(Outcome.ignored(), loaded::add));
         service.settle();
-        return new Replicas(backend.object("text", SharedString.TYPE).collaborative(),
-                loaded.getFirst().object("text", SharedString.TYPE).collaborative(), service::settle);
+        return new Strings(backend.object("text", SharedString.TYPE),
+                loaded.getFirst().object("text", SharedString.TYPE), service::settle);
     }
 
     void exchange() {

@@ -1,0 +1,87 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.string.StringEdit;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.PendingSuggestions.Tagged;
+import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Accepts or declines suggestions, with the operations of docs/specifications/suggestions.md. */
+enum Decision {
+    ACCEPT, DECLINE;
+
+    /** Decides on suggestions in one operation, and returns how many of them were pending. */
+    int apply(SharedString text, Set<String> ids) {
+        if (text.collaborative().readOnly()) {
+            throw new IllegalStateException("the text is read-only");
+        }
+        List<StringEdit> operation = new ArrayList<>();
+        List<StringEdit> results = new ArrayList<>();
+        Set<String> pending = new HashSet<>();
+        int end = 0;
+        for (TextEdit edit : text.collaborative().contents()) {
+            TextEdit.Insert piece = (TextEdit.Insert) edit;
+            JsonObject stored = piece.attributes();
+            int start = end;
+            end += piece.text().length();
+            Set<String> decided = tagIds(stored, ids);
+            for (String id : decided) {
+                // The service rejects this if a concurrent decision has removed the tag.
+                operation.add(
+                        new StringEdit.Annotate(start, end, JsonObject.of(SuggestionKeys.DECIDED, JsonValue.of(id))));
+            }
+            if (!decided.isEmpty()) {
+                PendingSuggestions.of(stored).stream().map(Tagged::id).filter(ids::contains).forEach(pending::add);
+                JsonObject changes = changes(stored, ids);
+                results.add(changes == null ? new StringEdit.Remove(start, end)
+                        : new StringEdit.Annotate(start, end, changes.with(SuggestionKeys.DECIDED, JsonNull.NULL)));
+            }
+        }
+        // From the end, so that no removal moves a later range.
+        operation.addAll(results.reversed());
+        text.groupOperation(operation);
+        return pending.size();
+    }
+
+    private static Set<String> tagIds(JsonObject stored, Set<String> ids) {
+        Set<String> found = new TreeSet<>();
+        for (int i = 0; i < stored.size(); i++) {
+            JsonObject tag = SuggestionKeys.tag(stored, stored.name(i));
+            if (tag != null && ids.contains(SuggestionKeys.id(tag))) {
+                found.add(SuggestionKeys.id(tag));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the changes of a character's attributes, or null if the decision removes the character. */
+    @Nullable
+    JsonObject changes(JsonObject stored, Set<String> ids) {
+        JsonObject changes = JsonObject.EMPTY;
+        for (int i = 0; i < stored.size(); i++) {
+            String key = stored.name(i);
+            JsonObject tag = SuggestionKeys.tag(stored, key);
+            if (tag == null || !ids.contains(SuggestionKeys.id(tag))) {
+                continue;
+            }
+            Tagged tagged = new Tagged(key, tag);
+            if (this == ACCEPT ? tagged.deletes() : tagged.inserts()) {
+                return null;
+            }
+            changes = changes.with(key, JsonNull.NULL);
+            if (this == DECLINE && !tagged.deletes() && SuggestionKeys.pendingTag(stored, key) != null) {
+                changes = changes.with(tagged.attribute(), SuggestionKeys.before(tag));
+            }
+        }
+        return changes;
+    }
+}

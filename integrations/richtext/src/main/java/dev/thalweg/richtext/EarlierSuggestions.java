@@ -1,0 +1,96 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.PendingSuggestions.Tagged;
+import dev.thalweg.richtext.ShownText.Action;
+import dev.thalweg.richtext.ShownText.Step;
+import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.Delta;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Compares an edit with the pending suggestions that its author has made before, and that the author does not see. */
+final class EarlierSuggestions {
+    /** The edits of the shown text that one suggestion stands for. */
+    private static final class Effect {
+        final Delta edits = new Delta();
+        private int position;
+
+        void add(Step step, TextEdit edit) {
+            edits.add(new TextEdit.Retain(Math.max(0, step.at() - position))).add(edit);
+            position = step.at() + (edit instanceof TextEdit.Insert ? 0 : step.text().length());
+        }
+    }
+
+    private final String author;
+    private final Set<String> shown;
+
+    /** @param shown the ids of the suggestions that the author sees */
+    EarlierSuggestions(String author, Set<String> shown) {
+        this.author = author;
+        this.shown = shown;
+    }
+
+    private List<Tagged> at(Step step) {
+        return PendingSuggestions.of(step.stored()).stream()
+                .filter(each -> SuggestionKeys.author(each.tag()).equals(author) && !shown.contains(each.id())).toList();
+    }
+
+    /** Returns the id of the earlier suggestion for each stretch that would only repeat one. */
+    Map<Integer, String> repeated(List<Step> steps, int[] stretches) {
+        Map<String, Effect> earlier = new HashMap<>();
+        Map<Integer, Effect> added = new HashMap<>();
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            List<Tagged> tags = at(step);
+            tags.stream().map(Tagged::id).distinct().forEach(id -> earlier.computeIfAbsent(id, absent -> new Effect())
+                    .add(step, edit(step, tags.stream().filter(each -> each.id().equals(id)).toList())));
+            if (step.edits()) {
+                added.computeIfAbsent(stretches[i], absent -> new Effect()).add(step, edit(step));
+            }
+        }
+        Map<List<TextEdit>, String> ids = new HashMap<>();
+        earlier.forEach((id, effect) -> ids.put(effect.edits.build(), id));
+        Map<Integer, String> repeated = new HashMap<>();
+        added.forEach((stretch, effect) -> {
+            String id = ids.get(effect.edits.build());
+            if (id != null) {
+                repeated.put(stretch, id);
+            }
+        });
+        return repeated;
+    }
+
+    private static TextEdit edit(Step step) {
+        return switch (step.action()) {
+            case INSERT -> new TextEdit.Insert(step.text(), step.shown());
+            case DELETE -> new TextEdit.Delete(step.text().length());
+            case SKIP, KEEP, FORMAT -> new TextEdit.Retain(step.text().length(), step.changes());
+        };
+    }
+
+    private static TextEdit edit(Step step, List<Tagged> tags) {
+        JsonObject changes = JsonObject.EMPTY;
+        for (Tagged tagged : tags) {
+            if (tagged.inserts()) {
+                return new TextEdit.Insert(step.text(), SuggestionKeys.baseAttributes(step.stored()));
+            } else if (tagged.deletes()) {
+                return new TextEdit.Delete(step.text().length());
+            }
+            changes = changes.with(tagged.attribute(),
+                    Objects.requireNonNullElse(tagged.tag().get("after"), JsonNull.NULL));
+        }
+        return new TextEdit.Retain(step.text().length(), changes);
+    }
+
+    /** Returns the ids of the earlier suggestions whose keys a step overwrites. */
+    List<String> overwritten(Step step) {
+        return at(step).stream().filter(each -> each.deletes() ? step.action() == Action.DELETE
+                : !each.inserts() && step.changes().has(each.attribute())).map(Tagged::id).toList();
+    }
+}

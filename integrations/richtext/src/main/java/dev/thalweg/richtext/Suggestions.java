@@ -1,0 +1,80 @@
+package dev.thalweg.richtext;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.text.CollaborativeText;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes, lists, accepts and declines suggestions: changes of a rich text that wait for the decision of an editor. This
+ * class needs {@code thalweg-jvm}.
+ *
+ * <p>The <em>base</em> is the text without its pending suggestions. {@link RichTexts} reads and writes the base, whereas
+ * the methods of {@link SharedString} also return the suggested insertions.
+ *
+ * <p>Call these methods on the thread of the document. Their time grows with the length of the whole text.
+ */
+public final class Suggestions {
+    private Suggestions() {}
+
+    /**
+     * Returns a view of a text that stores edits as suggestions, one for each changed stretch. Pass it to the methods of
+     * {@link RichTexts} and {@link RichTextFormat}. All that one {@link MarkdownAppender} writes is one suggestion.
+     *
+     * <p>The view shows the base together with what has been suggested through this view. A change that the author has
+     * already suggested is not stored again. A change that deletes or formats the same characters as an earlier
+     * suggestion of the author replaces that suggestion. The view does not support {@code subscribe}; listen to the
+     * string instead.
+     *
+     * @param author the user of the client's token
+     * @throws IllegalArgumentException if the id of the author is empty
+     */
+    public static CollaborativeText by(Author author, SharedString text) {
+        if (author.id().isEmpty()) {
+            throw new IllegalArgumentException("the author of a suggestion must have an id, but it was empty");
+        }
+        return new SuggestingText(author, text);
+    }
+
+    /** Returns the pending suggestions in the order of the text. */
+    public static List<Suggestion> list(SharedString text) {
+        return PendingSuggestions.list(text.collaborative().contents());
+    }
+
+    /**
+     * Makes suggestions part of the base, as one edit. If somebody else has decided on one of them concurrently, the
+     * service rejects that edit where it could otherwise lose text.
+     *
+     * @param ids those that are not pending are skipped
+     * @return how many of them were pending
+     * @throws IllegalStateException if the text is read-only
+     */
+    public static int accept(SharedString text, Collection<String> ids) {
+        return Decision.ACCEPT.apply(text, Set.copyOf(ids));
+    }
+
+    /** The same as {@link #accept(SharedString, Collection)}. */
+    public static int accept(SharedString text, String... ids) {
+        return accept(text, List.of(ids));
+    }
+
+    /** Removes suggestions and leaves the base as it is. Otherwise like {@link #accept(SharedString, Collection)}. */
+    public static int decline(SharedString text, Collection<String> ids) {
+        return Decision.DECLINE.apply(text, Set.copyOf(ids));
+    }
+
+    /** The same as {@link #decline(SharedString, Collection)}. */
+    public static int decline(SharedString text, String... ids) {
+        return decline(text, List.of(ids));
+    }
+
+    /**
+     * Returns the text with its pending suggestions as an HTML fragment, with the elements and attributes of
+     * {@link RichTextChanges#toHtml}. These elements also have the id of their suggestion as {@code data-suggestion}.
+     */
+    public static String toHtml(SharedString text) {
+        return RichTextChanges.write(PendingSuggestions.tracked(text.collaborative().contents()));
+    }
+}

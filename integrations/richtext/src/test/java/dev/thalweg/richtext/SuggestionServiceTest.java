@@ -1,0 +1,169 @@
+package dev.thalweg.richtext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.InMemoryService;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.text.TextEdit;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Suggestions together with undo, drafts, the history and the checks of the service. */
+class SuggestionServiceTest {
+    private static final DocumentType<SharedString> TYPE = DocumentType
+            .of(parts -> parts.object("text", SharedString.TYPE)).undoAll();
+    private static final Author BOB = new Author("Bob", "Bob");
+    private static final String ORIGINAL = "an oak by the lake here\n";
+    private static final String REVISED = "an elm by the **lake** here\n";
+
+    private final InMemoryService service = ThalwegClient.inMemory();
+    private final ThalwegClient client = service.client("Ada");
+    private final SharedDocument<SharedString> ada = get(
+            client.open("page", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), ORIGINAL)));
+    private final SharedDocument<SharedString> bob = get(service.client("Bob").open("page", TYPE));
+
+    @AfterEach
+    void close() {
+        service.close();
+    }
+
+    private static <T> T get(CompletableFuture<T> future) {
+        return future.copy().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
+    private int point() {
+        get(ada.synced());
+        get(bob.synced());
+        get(service.settled());
+        assertThat(contents(bob)).isEqualTo(contents(ada));
+        return ada.sequenceNumber();
+    }
+
+    private static List<TextEdit> contents(SharedDocument<SharedString> document) {
+        return document.read(text -> text.collaborative().contents());
+    }
+
+    private static List<String> ids(SharedString text) {
+        return Suggestions.list(text).stream().map(Suggestion::id).toList();
+    }
+
+    private String markdown() {
+        return ada.read(text -> RichTexts.toMarkdown(text.collaborative()));
+    }
+
+    private int suggest() {
+        bob.edit(text -> RichTexts.setMarkdown(Suggestions.by(BOB, text), REVISED));
+        return point();
+    }
+
+    @Test
+    void aDecisionCanBeUndoneAndRedone() {
+        suggest();
+        List<TextEdit> pending = contents(ada);
+        for (boolean accept : List.of(false, true)) {
+            ada.edit(text -> assertThat(accept ? Suggestions.accept(text, ids(text))
+                    : Suggestions.decline(text, ids(text))).isEqualTo(2));
+            point();
+            List<TextEdit> decided = contents(ada);
+            assertThat(markdown()).isEqualTo(accept ? REVISED : ORIGINAL);
+            assertThat(ada.undo()).isTrue();
+            point();
+            assertThat(contents(ada)).isEqualTo(pending);
+            assertThat(ada.redo()).isTrue();
+            point();
+            assertThat(contents(ada)).isEqualTo(decided);
+            assertThat(ada.undo()).isTrue();
+        }
+    }
+
+    @Test
+    void aDraftSuggestsChangesOfTheVersionThatWasRead() {
+        try (var draft = get(client.draft("page", TYPE))) {
+            bob.edit(text -> text.insertText(1, "See "));
+            point();
+            draft.edit(text -> RichTexts.setMarkdown(Suggestions.by(new Author("Ada", "Ada"), text), REVISED));
+            get(draft.merge());
+        }
+        point();
+        assertThat(markdown()).isEqualTo("See " + ORIGINAL);
+        ada.edit(text -> Suggestions.accept(text, ids(text)));
+        assertThat(markdown()).isEqualTo("See " + REVISED);
+    }
+
+    @Test
+    void aRestoreBringsBackTheSuggestionsOfItsPoint() {
+        int start = point();
+        int suggested = suggest();
+        List<TextEdit> pending = contents(ada);
+        ada.edit(text -> Suggestions.accept(text, ids(text)));
+        point();
+        get(client.restore("page", suggested));
+        point();
+        assertThat(contents(ada)).isEqualTo(pending);
+        get(client.restore("page", start));
+        point();
+        assertThat(ada.read(Suggestions::list)).isEmpty();
+        assertThat(markdown()).isEqualTo(ORIGINAL);
+    }
+
+    private String changes(int from) {
+        return get(RichTextChanges.toHtml(client, "page", from, point(), TYPE, Function.identity()))
+                .replaceAll(" (datetime|data-author)=\"[^\"]*\"|</?p>|\n", "").replaceAll(" title=\"(\\w*)\"", " $1");
+    }
+
+    @Test
+    void theHistoryShowsASuggestionWhenItIsAccepted() {
+        int start = point();
+        int suggested = suggest();
+        bob.edit(text -> text.insertText(text.getLength() - 1, "!"));
+        assertThat(changes(start)).isEqualTo("an oak by the lake here<ins Bob>!</ins>");
+        ada.edit(text -> Suggestions.accept(text, ids(text)));
+        assertThat(List.of(changes(start), changes(suggested))).containsOnly("an <del Ada>oak</del><ins Ada>elm</ins> by"
+                + " the <strong><span data-change=\"formatted\" Ada>lake</span></strong> here<ins Bob>!</ins>");
+    }
+
+    @Test
+    void theHistoryFollowsTheBaseThroughRandomSuggestionsAndDecisions() {
+        Random random = new Random(5);
+        int start = point();
+        for (int i = 0; i < 150; i++) {
+            bob.edit(text -> {
+                var target = random.nextInt(3) == 0 ? text.collaborative() : Suggestions.by(BOB, text);
+                int position = 1 + random.nextInt(target.length() - 1);
+                target.apply(List.of(new TextEdit.Retain(position), new TextEdit.Insert("xy"),
+                        new TextEdit.Delete(Math.min(random.nextInt(3), target.length() - 1 - position))));
+                List<String> some = ids(text).stream().filter(id -> random.nextInt(4) == 0).toList();
+                assertThat(random.nextBoolean() ? Suggestions.accept(text, some) : Suggestions.decline(text, some))
+                        .isEqualTo(some.size());
+            });
+        }
+        // A change that the replay had missed would have no author.
+        assertThat(Jsoup.parse(changes(start)).select("ins, del")).isNotEmpty().allMatch(each -> each.hasAttr("bob"));
+    }
+
+    @Test
+    void aViewerCanListButNeitherSuggestNorDecide() {
+        suggest();
+        SharedDocument<SharedString> eve = get(
+                service.client(JsonObject.of("id", JsonValue.of("eve")), List.of(Scopes.READ)).open("page", TYPE));
+        get(service.settled());
+        assertThat(eve.read(Suggestions::list)).hasSize(2);
+        assertThatIllegalStateException().isThrownBy(() -> eve.edit(text -> Suggestions.accept(text, ids(text))));
+        assertThatIllegalStateException().isThrownBy(
+                () -> eve.edit(text -> RichTexts.setMarkdown(Suggestions.by(new Author("eve", ""), text), "mine")));
+    }
+}
