@@ -75,7 +75,7 @@ export class Editor {
     /** Checks that the document is valid, and that a new editor would show the same. */
     check() {
         this.doc.check();
-        assertDocument(this.doc, this.binding.readDocument(this.text, this.state.schema, { ...this.options, ...QUIET }));
+        assertDocument(this.doc, this.binding.readDocument(this.text, this.state.schema, { ...this.options, ...QUIET, withSuggestions: true }));
     }
 }
 

@@ -36,7 +36,7 @@ export function collaboration(options: BindingOptions): Extension {
         create: isReadOnly,
         update: (value, { effects }) => effects.findLast((effect) => effect.is(setReadOnly))?.value ?? value,
     });
-    const plugin = ViewPlugin.define((view) => new Connection(view, options, view.state.field(readOnly)),
+    const plugin = ViewPlugin.define((view) => new Connection(view, options, policy, view.state.field(readOnly)),
         { decorations: ({ cursors }) => cursors });
     // Before the keys of CodeMirror's own history, and before listeners of the application.
     return Prec.highest([
@@ -156,9 +156,10 @@ class Connection implements PluginValue {
     #destroyed = false;
 
     /** @param readOnly what the editor's state was created with */
-    constructor(private readonly view: EditorView, options: BindingOptions, readOnly: boolean) {
+    constructor(private readonly view: EditorView, options: BindingOptions, policy: Policy, readOnly: boolean) {
         this.binding = new Binding(options, {
             dom: view.contentDOM,
+            policy,
             changed: (edits) => this.#changed(edits),
             selection: () => (this.#outdated ? undefined : view.state.selection.main),
             draftRange: () => {

@@ -7,7 +7,7 @@ import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Anchor } from "./following.js";
-import { anchorsOf } from "./shared.js";
+import { addersOf, anchorsOf } from "./shared.js";
 import { compareIds, firstOf, Store, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
 
@@ -109,6 +109,7 @@ export class Comments {
         this.#user = user && { id: user.id, name: user.name };
         this.#anchors = open(options);
         anchorsOf.set(this, this.#anchors);
+        addersOf.set(this, (range, body, prefix) => this.#add(range, body, prefix));
     }
 
     /** Whether there is a user, and the document accepts changes of the comments from this client. */
@@ -159,6 +160,10 @@ export class Comments {
      * @param body at most 10,000 characters
      */
     add(range: TextRange, body: string): string {
+        return this.#add(range, body, "");
+    }
+
+    #add(range: TextRange, body: string, prefix: string): string {
         const { characters, container, url } = this.#anchors;
         const { from, to } = range;
         if (!Number.isInteger(from) || !Number.isInteger(to) || from < 0 || from > to || to > characters.length) {
@@ -171,7 +176,7 @@ export class Comments {
         }
         const around = quote.length === words.to - words.from ? surroundingsAt(characters, words) : undefined;
         const quotation = { text: url, quote, ...(around && { around }) };
-        const id = randomId();
+        const id = prefix + randomId();
         this.#author();
         requireBody(body);
         container.edit(() => {

@@ -6,7 +6,8 @@ import { NULL_PREFIX } from "./blocks.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { hash } from "./hash.js";
-import type { ContentOptions } from "./safe.js";
+import type { ContentOptions, Policy } from "./safe.js";
+import { hasSuggestionKeys, type Suggester } from "./suggested.js";
 
 const UNDO_PAUSE_MILLIS = 500;
 /* Keyboards on Android compose every word, and a service document receives nothing during a hold. */
@@ -48,6 +49,8 @@ export interface BindingOptions extends ContentOptions {
 export interface BoundEditor {
     /** The element that receives the events of input methods. */
     readonly dom: EventTarget;
+    /** Where to report suggestions, if the editor cannot show them. */
+    readonly policy?: Policy | undefined;
     /** Shows a change that did not come from {@link Binding.apply}: that of another user, of the program, or of undo. */
     changed(edits: readonly Edit[]): void;
     selection(): TextSelection | undefined;
@@ -76,11 +79,12 @@ export function collaborativeText(text: Text): CollaborativeText {
 interface Parts {
     readonly initialObjects?: object;
     canEdit?(part: string): boolean;
+    canSuggest?(part: string): boolean;
     on(event: "connected" | "channelAttached", listener: () => void): () => void;
 }
 
 /** Returns a function that tells whether an editor must refuse edits at present. */
-export function readOnlyCheck(options: BindingOptions): () => boolean {
+export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): () => boolean {
     const text = collaborativeText(options.text);
     const container = options.container as Parts | undefined;
     const objects = container?.initialObjects ?? {};
@@ -88,7 +92,9 @@ export function readOnlyCheck(options: BindingOptions): () => boolean {
         throw Object.assign(new TypeError(`part must be an initial object of the option container, was ${options.part}`), { code: "argument" });
     }
     const part = options.part ?? Object.entries(objects).find(([, object]) => object === options.text)?.[0];
-    return () => options.readOnly === true || text.readOnly || part !== undefined && container?.canEdit?.(part) === false;
+    const method = suggester ? "canSuggest" : "canEdit";
+    return () => options.readOnly === true || text.readOnly || part !== undefined && container?.[method]?.(part) === false
+        || suggester?.writable() === false;
 }
 
 /** Connects one editor to a text. */
@@ -100,21 +106,25 @@ export class Binding {
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
+    /* The origin of edits that can be undone here, but that the editor has not made. */
+    readonly #adopted = {};
     #lastEdit = 0;
     #undone: readonly Edit[] | undefined;
     /* The changes that the text has and the editor lacks, because they would end a composition. */
     #delayed: (readonly Edit[])[] = [];
+    /* Whether they include struck text, which stays before what the user types at its place. */
+    #striking = false;
     #release: (() => void) | undefined;
     #holdTimer: ReturnType<typeof setTimeout> | undefined;
     #composing = false;
     /* Whether the present composition has made an edit. */
     #composed = false;
 
-    constructor(options: BindingOptions, private readonly editor: BoundEditor) {
+    constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
         this.text = collaborativeText(options.text);
-        this.#isReadOnly = readOnlyCheck(options);
-        this.#undo = this.text.undoManager([this]);
+        this.#isReadOnly = readOnlyCheck(options, suggester);
+        this.#undo = this.text.undoManager([this, this.#adopted]);
         const channel = container ? presenceChannel(container) : session && sessionChannel(session);
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
@@ -125,9 +135,18 @@ export class Binding {
                 this.#undone = edits;
             }
             if (origin !== this && origin !== this.#unrecorded) {
-                this.#changed(edits);
+                this.#changed(this.#checked(edits));
             }
         }));
+        if (suggester) {
+            const record = (step: (origin: unknown) => void) => {
+                this.stopCapturing();
+                step(this.#adopted);
+                this.stopCapturing();
+            };
+            suggester.editors.add(record);
+            this.#ends.push(() => suggester.editors.delete(record));
+        }
         const rights = container ?? session;
         if (rights) {
             this.#ends.push(rights.onReadOnlyChanged(() => editor.readOnlyChanged()));
@@ -150,6 +169,13 @@ export class Binding {
         this.#listen("focusin", () => this.selectionChanged());
     }
 
+    #checked<Edits extends readonly Edit[]>(edits: Edits): Edits {
+        if (this.editor.policy && hasSuggestionKeys(edits)) {
+            this.editor.policy.report("suggestions", "this editor keeps them, but shows them as ordinary text");
+        }
+        return edits;
+    }
+
     #changed(edits: readonly Edit[]): void {
         const draft = this.#hasDraft() ? this.editor.draftRange?.() : undefined;
         if (this.#delayed.length > 0 || draft && touches(edits, ...draft)) {
@@ -168,6 +194,7 @@ export class Binding {
         for (let edits = this.#delayed.shift(); edits; edits = this.#delayed.shift()) {
             this.editor.changed(edits);
         }
+        this.#striking = false;
     }
 
     #selection(): TextSelection | undefined {
@@ -179,12 +206,18 @@ export class Binding {
     /** Returns the whole text for an editor that starts anew. Delayed changes are part of it. */
     load(): Edit[] {
         this.#delayed = [];
-        return this.text.contents();
+        this.#striking = false;
+        return this.#checked(this.text.contents());
     }
 
     /** The length of the text without the changes that are delayed. */
     get shownLength(): number {
         return this.#delayed.reduce((length, edits) => length - growthOf(edits), this.text.length);
+    }
+
+    /** Whether the editor lacks text that the user has only struck, or is getting it back. */
+    get correcting(): boolean {
+        return this.#striking;
     }
 
     /** Whether the editor lacks changes of the text. */
@@ -245,11 +278,20 @@ export class Binding {
         }
         let own = edits;
         this.#delayed = this.#delayed.map((others) => {
-            const remaining = transformEdits(others, own, false);
-            own = transformEdits(own, others, true);
+            const remaining = transformEdits(others, own, this.#striking);
+            own = transformEdits(own, others, !this.#striking);
             return remaining;
         });
-        this.text.apply(own, { origin: undoable ? this : this.#unrecorded });
+        const { stored = own, correction = [] } = this.suggester?.translate(own) ?? {};
+        if (correction.length > 0) {
+            // It comes before the changes that listeners of the text make.
+            this.#delayed.push(correction);
+            this.#striking = true;
+        }
+        this.text.apply(stored, { origin: undoable ? this : this.#unrecorded });
+        if (correction.length > 0 && !this.#hasDraft()) {
+            this.#showDelayed();
+        }
     }
 
     get canUndo(): boolean {

@@ -168,7 +168,10 @@ function changeContainers(stored: Attributes, present: JsonValue | undefined, wa
  */
 export function storedChanges(stored: Attributes, changes: Attributes, shared = 0): Attributes {
     const present = combined(stored);
-    return Object.fromEntries(Object.entries(changes).flatMap(([key, wanted]) => Object.entries(
+    const entries = Object.entries(changes).flatMap(([key, wanted]) => Object.entries(
         key === "$in" ? changeContainers(stored, present.$in, (wanted ?? []) as JsonValue[], shared)
-            : key.startsWith("$") ? { [key]: wanted } : changeMark(stored, key, present[key], wanted))));
+            : key.startsWith("$") ? { [key]: wanted } : changeMark(stored, key, present[key], wanted)));
+    // A suggested format would be pending again if its attribute got the same value later.
+    const replaced = entries.map(([key]) => [`$format:${key}`, null] as const).filter(([key]) => key in stored);
+    return Object.fromEntries([...entries, ...replaced]);
 }

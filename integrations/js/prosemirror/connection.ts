@@ -8,6 +8,7 @@ import { Binding, type BindingOptions } from "../internal/binding.js";
 import { caretElement, selectionColor } from "../internal/cursors.js";
 import { transformPosition } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
+import type { Suggester } from "../internal/suggested.js";
 import type { Edit } from "../thalweg-local.js";
 import { Mirror } from "./mirror.js";
 import { replaceChildren } from "./steps.js";
@@ -32,8 +33,10 @@ export class Connection {
     dispatching = false;
     /** False from the end of a plugin view to the start of the next. ProseMirror replaces them when its plugins change. */
     attached = false;
+    /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
+    #passing = false;
 
-    constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy) {
+    constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, suggester: Suggester | undefined) {
         const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
             if (this.attached) {
                 action(...args);
@@ -41,6 +44,7 @@ export class Connection {
         };
         this.binding = new Binding(options, {
             dom: view.dom,
+            policy: suggester ? undefined : policy,
             changed: (edits) => this.#receive(edits),
             selection: () => {
                 const { anchor, head } = view.state.selection;
@@ -51,7 +55,7 @@ export class Connection {
             cursorsChanged: whileAttached(() => this.#showCursors()),
             // Updating the view evaluates the property "editable".
             readOnlyChanged: whileAttached(() => this.#dispatch(view.state.tr)),
-        });
+        }, suggester);
         try {
             this.mirror = this.#read();
         } catch (error) {
@@ -90,7 +94,12 @@ export class Connection {
             const { base, steps, undoable } = key.getState(state)!;
             // The text is ahead of the mirror while earlier listeners are notified of a change.
             if (base === this.mirror.doc && this.binding.shownLength === this.mirror.length) {
-                this.#write(steps, state.doc, undoable);
+                this.#passing = !previous.selection.empty || state.selection.head >= previous.selection.head;
+                try {
+                    this.#write(steps, state.doc, undoable);
+                } finally {
+                    this.#passing = false;
+                }
             } else if (!this.dispatching) {
                 this.#dispatch(this.#catchUp());
             }
@@ -154,7 +163,8 @@ export class Connection {
             const { block, moved } = mirror.leaves[mirror.leafAt(position).index]!;
             return (block ?? moved) !== undefined;
         };
-        const follow = (position: number, other: number) => transformPosition(mirror.toText(position), edits, position < other);
+        const follow = (position: number, other: number) => transformPosition(mirror.toText(position), edits,
+            position === other ? this.#passing && this.binding.correcting : position < other);
         const ends = selection instanceof TextSelection && isStored(anchor) && isStored(head) && [follow(anchor, head), follow(head, anchor)];
         mirror.receive(edits, tr);
         if (ends) {

@@ -5,14 +5,21 @@ import { Plugin, type Command, type EditorState, type Transaction } from "prosem
 import { DecorationSet } from "prosemirror-view";
 import { collaborativeText, initializeText, readOnlyCheck, type BindingOptions, type Text } from "../internal/binding.js";
 import { Policy, type ContentOptions } from "../internal/safe.js";
+import { suggesters } from "../internal/suggested.js";
+import type { Suggestions } from "../suggestions/index.js";
+import { baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import { Connection, key, type PluginState } from "./connection.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
 import { contentsOf } from "./write.js";
 
-export type { BindingOptions as CollaborationOptions };
 export type { ContentOptions, Removal } from "../internal/safe.js";
+
+export interface CollaborationOptions extends BindingOptions {
+    /** Those of the same text. While they are `suggesting`, the user's edits become suggestions. */
+    readonly suggestions?: Suggestions | undefined;
+}
 
 /**
  * Returns a plugin that makes one editor show and edit a text. It replaces the editor's document, and the plugin `history`.
@@ -22,8 +29,12 @@ export type { ContentOptions, Removal } from "../internal/safe.js";
  * new EditorView(element, { state: EditorState.create({ schema, plugins }) });
  * ```
  */
-export function collaboration(options: BindingOptions): Plugin {
-    const isReadOnly = readOnlyCheck(options);
+export function collaboration(options: CollaborationOptions): Plugin {
+    const suggester = options.suggestions && suggesters.get(options.suggestions);
+    if (options.suggestions !== undefined && suggester?.text !== collaborativeText(options.text)) {
+        throw Object.assign(new TypeError("suggestions must be an instance of Suggestions for the same text"), { code: "argument" });
+    }
+    const isReadOnly = readOnlyCheck(options, suggester);
     const policy = new Policy(options);
     let connection: Connection | undefined;
     return new Plugin<PluginState>({
@@ -76,7 +87,7 @@ export function collaboration(options: BindingOptions): Plugin {
             }
             if (connection?.view !== view) {
                 connection?.binding.destroy();
-                connection = new Connection(view, options, policy);
+                connection = new Connection(view, options, policy, suggester);
             }
             const own = connection;
             own.attach();
@@ -142,9 +153,14 @@ export function toEditorPosition(state: EditorState, position: number): number |
     return mirror?.toEditor(requirePosition(position, mirror.length));
 }
 
-/** Returns the document that an editor with a schema shows for a text. It needs no DOM. */
-export function readDocument(text: Text, schema: Schema, options?: ContentOptions): Node {
-    return new Mirror(schema, collaborativeText(text).contents(), new Policy(options)).doc;
+/**
+ * Returns the document that an editor with a schema shows for a text, with all suggestions declined. It needs no DOM.
+ *
+ * @param options with `withSuggestions`, the document has both the suggested and the struck content, as in an editor
+ */
+export function readDocument(text: Text, schema: Schema, options?: ContentOptions & { readonly withSuggestions?: boolean | undefined }): Node {
+    const contents = collaborativeText(text).contents();
+    return new Mirror(schema, options?.withSuggestions ? contents : baseOf(contents), new Policy(options)).doc;
 }
 
 /**

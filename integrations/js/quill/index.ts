@@ -91,6 +91,7 @@ class Connection implements Collaboration {
         this.#missing = new this.#Delta();
         this.#binding = new Binding(options, {
             dom: quill.root,
+            policy: this.#registry.policy,
             changed: (edits) => {
                 this.#missing = this.#missing.compose(new this.#Delta([...edits]));
                 this.#catchUp();
@@ -118,7 +119,7 @@ class Connection implements Collaboration {
             this.#catchUp();
             this.#overlay.update();
         });
-        this.#view.load(this.#binding.text.contents());
+        this.#view.load(this.#binding.load());
         this.#show(() => quill.setContents(insertUnits(new this.#Delta(), unitsOf(this.#view.blocks, this.#registry)), "api"));
     }
 

@@ -6,6 +6,7 @@ import { BLOCK_END, LINE_BREAK, MARKER, NO_ATTRIBUTES, blockMarker, continued, t
 import { commonUnits } from "../internal/diff.js";
 import { difference, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike } from "../internal/parts.js";
+import { isSuggestionKey } from "../internal/suggested.js";
 import type { Attributes, Edit } from "../thalweg-local.js";
 import { changeMarks, inlineFormats, isLeaf, spanOf, withAttribute, type Formats, type Registry } from "./formats.js";
 import { changeLine, lineFormats } from "./line-formats.js";
@@ -283,7 +284,8 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
         if (ownsStart && base.marker) {
             edits.keep(starts.get(base)!, base.marker, marker);
         } else if (!plain) {
-            edits.insert(MARKER, marker);
+            // A new block takes the format of its neighbour, but is no part of its suggestions.
+            edits.insert(MARKER, Object.fromEntries(Object.entries(marker).filter(([key]) => !isSuggestionKey(key))));
         }
         for (const { insert, attributes, old } of content) {
             if (old) {

@@ -1,0 +1,84 @@
+// What ProseMirror shows for the runs of suggestions.
+
+import type { EditorState } from "prosemirror-state";
+import { Decoration } from "prosemirror-view";
+import type { TextRange } from "../comments/characters.js";
+import { BLOCK_END, MARKER } from "../internal/blocks.js";
+import { toEditorPosition } from "../prosemirror/index.js";
+import type { Run } from "./runs.js";
+import type { Mark } from "./tags.js";
+
+export interface Spec {
+    readonly suggestion: string;
+    /** Equal for decorations that look the same. */
+    readonly key: string;
+}
+
+const COLORS = { insertion: "#1a9850", deletion: "#e03131", format: "#3b82f6" };
+
+const colorOf = (kind: Mark["kind"]) => `var(--thalweg-${kind}, ${COLORS[kind]})`;
+
+/*
+ * Browsers copy `text-decoration`, `background-color` and elements such as `del` to the text that replaces theirs, and the
+ * editor would store that as formatting. They leave background images alone.
+ */
+function styleOf(kind: Mark["kind"]): string {
+    const layer = (color: string) => `linear-gradient(${color}, ${color})`;
+    const tint = layer(`color-mix(in srgb, ${colorOf(kind)} 16%, transparent)`);
+    return `background-image: ${layer(colorOf(kind))}, ${tint}; background-size: 100% 2px, auto; background-repeat: no-repeat; `
+        + `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0`;
+}
+
+const STYLES = { insertion: styleOf("insertion"), deletion: styleOf("deletion"), format: styleOf("format") };
+
+const labelsOf = ({ tag }: Mark) => ({ "data-suggestion": tag.id, "data-author": tag.name, title: tag.name });
+const specOf = ({ kind, tag }: Mark, shape: string): Spec => ({ suggestion: tag.id, key: `${shape} ${kind} ${tag.id} ${tag.name}` });
+
+function inline(from: number, to: number, mark: Mark): Decoration {
+    const { kind } = mark;
+    const attributes = { nodeName: "span", class: `thalweg-${kind}`, style: STYLES[kind], role: kind === "format" ? undefined : kind, ...labelsOf(mark) };
+    // Most typing at the end of an insertion continues it, and then needs no new decoration.
+    return Decoration.inline(from, to, attributes, { ...specOf(mark, "inline"), inclusiveEnd: kind === "insertion" });
+}
+
+/* A decoration of the block itself would be passed for each block that ProseMirror draws. */
+function pilcrow(position: number, mark: Mark): Decoration {
+    return Decoration.widget(position, ({ dom }) => {
+        const element = dom.ownerDocument.createElement("span");
+        Object.entries({ class: `thalweg-block-${mark.kind}`, ...labelsOf(mark) }).forEach(([name, value]) => element.setAttribute(name, value));
+        element.style.cssText = `${STYLES[mark.kind]}; user-select: none`;
+        element.textContent = "¶";
+        return element;
+    }, { ...specOf(mark, "end"), side: 1, marks: [] });
+}
+
+function outline(from: number, to: number, mark: Mark): Decoration {
+    const style = `outline: 2px ${mark.kind === "deletion" ? "dashed" : "solid"} ${colorOf(mark.kind)}; outline-offset: 2px`;
+    return Decoration.node(from, to, { class: `thalweg-block-${mark.kind}`, style, ...labelsOf(mark) }, specOf(mark, "node"));
+}
+
+/** Returns the decorations for the part of a run that is in a range of whole blocks. The state must have the present text. */
+export function decorationsOf(state: EditorState, { from, span, marks }: Run, range: TextRange): Decoration[] {
+    const decorations: Decoration[] = [];
+    const at = (offset: number) => toEditorPosition(state, offset)!;
+    for (const { 0: part, index } of span?.insert.matchAll(/[\n\uFFFC]|[^\n\uFFFC]+/g) ?? []) {
+        const start = from + index;
+        if (start + part.length <= range.from || start >= range.to) {
+            continue;
+        }
+        if (part === MARKER && typeof span!.attributes?.$block === "string") {
+            const inside = state.doc.resolve(at(start + 1));
+            const leaf = inside.parent.inlineContent ? null : inside.nodeBefore;
+            // The line feeds show which blocks of text are inserted or struck.
+            decorations.push(...(leaf?.isLeaf ? marks.map((mark) => outline(inside.pos - 1, inside.pos, mark))
+                : inside.parent.inlineContent ? marks.filter(({ kind }) => kind === "format").map((mark) => pilcrow(inside.end(), mark)) : []));
+        } else if (part === BLOCK_END) {
+            const end = at(start);
+            decorations.push(...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []));
+        } else {
+            const [first, last] = [at(start), at(start + part.length)];
+            decorations.push(...(first < last ? marks.map((mark) => inline(first, last, mark)) : []));
+        }
+    }
+    return decorations;
+}

@@ -1,0 +1,270 @@
+// Suggested changes of a SharedString. The editors and the frameworks have subpaths of their own, because they are optional.
+
+import type { TextRange } from "../comments/characters.js";
+import type { Author, Comments, Thread } from "../comments/index.js";
+import { keepRaw } from "../internal/proxies.js";
+import { suggesters, type Suggester } from "../internal/suggested.js";
+import { all } from "../stores/store.js";
+import type { CollaborativeText, Edit } from "../thalweg-local.js";
+import type { SharedString } from "../thalweg-string.js";
+import { decide } from "./decisions.js";
+import { Runs, runsOf, type Suggestion } from "./runs.js";
+import { isFormattable } from "./tags.js";
+import { startThread, threadOf } from "./threads.js";
+import { translate } from "./translate.js";
+
+export { baseOf } from "./tags.js";
+export type { Author, Suggestion, TextRange };
+
+/** What suggestions need of a service document. */
+export interface SuggestedContainer {
+    readonly initialObjects: object;
+    readonly disposed: boolean;
+    canEdit(part: string): boolean;
+    canSuggest?(part: string): boolean;
+    edit(edits: () => void): void;
+    onReadOnlyChanged(listener: () => void): () => void;
+    on(event: "connected" | "closed", listener: () => void): () => void;
+}
+
+export interface SuggestionsOptions {
+    readonly container: SuggestedContainer;
+    /** An initial object, or a string behind a handle. */
+    readonly text: SharedString;
+    /** The author of new suggestions, as in the access token. Without one, they can only be read and decided. */
+    readonly user?: Author | undefined;
+    /** For a string behind a handle, the initial object that leads to it. The rights to that part apply. */
+    readonly part?: string | undefined;
+}
+
+const invalid = (message: string) => Object.assign(new TypeError(message), { code: "argument" });
+const refused = (message: string) => Object.assign(new Error(message), { code: "state" });
+
+/* The runs live as long as their text, and are shared, so that objects of the class need not be closed. */
+const texts = new WeakMap<SharedString, Runs>();
+
+/**
+ * The suggestions of one text, and whether this user's editors make some. It needs no editor, and need not be closed.
+ *
+ * Changes that the user may not make throw an error with the code `state`.
+ */
+export class Suggestions {
+    readonly #container: SuggestedContainer;
+    readonly #string: SharedString;
+    readonly #text: CollaborativeText;
+    readonly #user: Author | undefined;
+    readonly #part: string | undefined;
+    readonly #runs: Runs;
+    readonly #editors: Suggester["editors"] = new Set();
+    readonly #switched = new Set<() => void>();
+    #suggesting = false;
+
+    static {
+        keepRaw(this);
+    }
+
+    constructor({ container, text, user, part }: SuggestionsOptions) {
+        if (typeof container?.canEdit !== "function") {
+            throw invalid(`container must be a service document, was ${String(container)}`);
+        }
+        if (typeof text?.getIntervalCollection !== "function") {
+            throw invalid(`text must be a SharedString, was ${String(text)}`);
+        }
+        if (user !== undefined && (typeof user?.id !== "string" || user.id === "" || typeof user.name !== "string")) {
+            throw invalid(`user must have the strings id and name, was ${JSON.stringify(user)}`);
+        }
+        if (part !== undefined && !Object.hasOwn(container.initialObjects, part)) {
+            throw invalid(`part must be an initial object of the option container, was ${part}`);
+        }
+        this.#container = container;
+        this.#string = text;
+        this.#text = text.collaborative();
+        this.#user = user && { id: user.id, name: user.name };
+        this.#part = part ?? Object.entries(container.initialObjects).find(([, object]) => object === text)?.[0];
+        this.#runs = texts.get(text) ?? new Runs(this.#text);
+        texts.set(text, this.#runs);
+        runsOf.set(this, this.#runs);
+        suggesters.set(this, {
+            text: this.#text,
+            writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
+            translate: (edits) => (this.suggesting ? translate(this.#text, edits, this.#user!) : undefined),
+            editors: this.#editors,
+        });
+    }
+
+    #may(right: "canEdit" | "canSuggest"): boolean {
+        return !this.#container.disposed && !this.#text.readOnly && (this.#part === undefined || this.#container[right]?.(this.#part) === true);
+    }
+
+    /** Whether this client may change the text directly, and accept and decline all suggestions. */
+    get canEdit(): boolean {
+        return this.#may("canEdit");
+    }
+
+    /** Whether there is a user, and the document accepts suggestions from this client. */
+    get canSuggest(): boolean {
+        return this.#user !== undefined && (this.canEdit || this.#may("canSuggest"));
+    }
+
+    /** Returns whether a suggestion is pending, and the user may decline it: with {@link canEdit}, or as its author. */
+    canDecline(id: string): boolean {
+        const author = this.#runs.authorOf(id);
+        return author !== undefined && (this.canEdit || this.canSuggest && author === this.#user!.id);
+    }
+
+    /** Whether the edits in editors with these suggestions are only suggested. It is always true for a user who may only suggest. */
+    get suggesting(): boolean {
+        return this.#suggesting || !this.canEdit && this.canSuggest;
+    }
+
+    set suggesting(suggesting: boolean) {
+        if (typeof suggesting !== "boolean") {
+            throw invalid(`suggesting must be a boolean, was ${String(suggesting)}`);
+        }
+        if (suggesting && !this.#user) {
+            throw refused("suggesting needs the option user");
+        }
+        if (suggesting !== this.#suggesting) {
+            this.#suggesting = suggesting;
+            // One undo must not revert both a suggestion and a direct edit.
+            this.#editors.forEach((record) => record(() => {}));
+            this.#switched.forEach((listener) => listener());
+        }
+    }
+
+    /** Returns the pending suggestions in the order of the text. It is the same array until one of them changes. */
+    list(): readonly Suggestion[] {
+        return this.#runs.list();
+    }
+
+    /** Returns the present positions in the text from the first character of a suggestion to after its last, if it is pending. */
+    range(id: string): TextRange | undefined {
+        return this.#runs.range(id);
+    }
+
+    /**
+     * Adds a listener for changes of {@link list}, {@link suggesting}, {@link canSuggest} and {@link canEdit}. It is called in a
+     * microtask, and not for edits that only shift the suggestions.
+     *
+     * @returns a function that removes the listener
+     */
+    on(event: "changed", listener: () => void): () => void {
+        if (event !== "changed") {
+            throw invalid(`event must be "changed", was ${String(event)}`);
+        }
+        const read = () => [this.list(), this.suggesting, this.canSuggest, this.canEdit];
+        let [reported, scheduled, open] = [read(), false, true];
+        const check = () => {
+            scheduled = false;
+            const previous = reported;
+            if (open && (reported = read()).some((value, i) => value !== previous[i])) {
+                listener();
+            }
+        };
+        const schedule = () => {
+            if (!scheduled) {
+                scheduled = true;
+                queueMicrotask(check);
+            }
+        };
+        const container = this.#container;
+        this.#switched.add(schedule);
+        return all(this.#runs.listen(schedule), container.onReadOnlyChanged(schedule), container.on("connected", schedule),
+            container.on("closed", schedule), () => {
+                open = false;
+                this.#switched.delete(schedule);
+            });
+    }
+
+    /**
+     * Suggests edits without an editor, whatever {@link suggesting} is. Next to an earlier suggestion of the user, they become
+     * a part of that.
+     *
+     * @param edits as for `CollaborativeText.apply`. Positions include suggested and struck text
+     * @returns the id of the suggestion
+     */
+    suggest(edits: readonly Edit[]): string {
+        if (!this.canSuggest) {
+            throw refused(this.#user ? "this client may not suggest changes of the text, or the document is closed" : "suggesting needs the option user");
+        }
+        const key = edits.flatMap((edit) => Object.keys("attributes" in edit ? edit.attributes ?? {} : {})).find((each) => !isFormattable(each));
+        if (key !== undefined) {
+            throw invalid(`the attribute ${JSON.stringify(key)} cannot be suggested`);
+        }
+        const { id, stored } = translate(this.#text, edits, this.#user!);
+        this.#write([stored]);
+        return id;
+    }
+
+    /**
+     * Accepts suggestions in one edit, which needs {@link canEdit}. The service rejects it if another decision on one of them
+     * comes first.
+     *
+     * @returns how many of them were still pending
+     */
+    accept(ids: string | readonly string[]): number {
+        return this.#decide(ids, true);
+    }
+
+    /** Declines suggestions, like {@link accept}. Users who may only suggest can decline their own. */
+    decline(ids: string | readonly string[]): number {
+        return this.#decide(ids, false);
+    }
+
+    acceptAll(): number {
+        return this.accept(this.list().map(({ id }) => id));
+    }
+
+    declineAll(): number {
+        return this.decline(this.list().map(({ id }) => id));
+    }
+
+    #decide(given: string | readonly string[], accept: boolean): number {
+        const ids = typeof given === "string" ? [given] : given;
+        if (!Array.isArray(ids) || ids.some((id) => typeof id !== "string")) {
+            throw invalid(`ids must be a string or an array of strings, was ${JSON.stringify(given)}`);
+        }
+        if (!this.canEdit && (accept || !this.canSuggest)) {
+            throw refused(`this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`);
+        }
+        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept);
+        const foreign = this.canEdit ? undefined : marks.find(({ tag }) => tag.author !== this.#user!.id);
+        if (foreign) {
+            throw refused(`this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`);
+        }
+        if (marks.length > 0) {
+            this.#write(steps);
+        }
+        return new Set(marks.filter(({ pending }) => pending).map(({ tag }) => tag.id)).size;
+    }
+
+    /* The editor that was opened last can undo the steps. */
+    #write(steps: readonly (readonly Edit[])[]): void {
+        const record = [...this.#editors].at(-1) ?? ((step) => step(undefined));
+        record((origin) => this.#container.edit(() => steps.forEach((edits) => this.#text.apply(edits, { origin }))));
+    }
+
+    /**
+     * Starts the thread of a pending suggestion, or replies to it. The thread is an ordinary one, and stays after the decision.
+     *
+     * @param comments those of the same text
+     * @returns the id of the thread
+     */
+    comment(id: string, comments: Comments, body: string): string {
+        const thread = this.thread(id, comments);
+        if (thread) {
+            comments.reply(thread.id, body);
+            return thread.id;
+        }
+        const range = this.range(id);
+        if (!range) {
+            throw refused(`the text has no suggestion ${id}`);
+        }
+        return startThread(comments, id, range, body);
+    }
+
+    /** Returns the thread that {@link comment} has started. If two users have done so at the same time, it is one of both. */
+    thread(id: string, comments: Comments): Thread | undefined {
+        return threadOf(comments, this.#string, id);
+    }
+}

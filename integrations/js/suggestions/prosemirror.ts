@@ -1,0 +1,183 @@
+// Shows the suggestions of a text in ProseMirror, and decides on those at the selection.
+
+import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
+import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
+import type { TextRange } from "../comments/characters.js";
+import { growthOf, transformPosition } from "../internal/edits.js";
+import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
+import { changesOf } from "../prosemirror/spans.js";
+import { decorationsOf, type Spec } from "./decorations.js";
+import type { Suggestions } from "./index.js";
+import { runsOf, type Runs } from "./runs.js";
+
+/* Editors read the composed text from the page shortly after the event. */
+const COMPOSITION_END_MILLIS = 60;
+
+export interface HighlightOptions {
+    /** Those of the text that the editor shows. */
+    readonly suggestions: Suggestions;
+    /** Is called when other suggestions are at the selection, with the result of {@link suggestionsAt}. */
+    readonly onSelect?: ((ids: readonly string[]) => void) | undefined;
+}
+
+interface Highlights {
+    readonly suggestions: Suggestions;
+    readonly decorations: DecorationSet;
+    /** The range of the editor that transactions have changed, unless it is in `checked`. */
+    readonly changed: TextRange | undefined;
+}
+
+const key = new PluginKey<Highlights>("thalweg-suggestions");
+/* Most checks find nothing to correct, and a transaction only to record that would update the view. */
+const checked = new WeakSet<TextRange>();
+
+const specOf = (decoration: Decoration) => decoration.spec as Spec;
+const identity = (decoration: Decoration) => `${decoration.from} ${decoration.to} ${specOf(decoration).key}`;
+const unchecked = ({ changed }: Highlights) => (changed && !checked.has(changed) ? changed : undefined);
+const hull = (one: TextRange | undefined, from: number, to: number) => ({ from: Math.min(from, one?.from ?? from), to: Math.max(to, one?.to ?? to) });
+
+function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange | undefined {
+    let range = earlier;
+    for (const map of tr.mapping.maps) {
+        range &&= { from: map.map(range.from, -1), to: map.map(range.to, 1) };
+        map.forEach((_from, _to, from, to) => (range = hull(range, from, to)));
+    }
+    return range;
+}
+
+/** Returns the decorations with those of the blocks in a range made anew, or undefined if they are right. */
+function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, range: TextRange): DecorationSet | undefined {
+    const [start, end] = [range.from, range.to].map((position) => state.doc.resolve(Math.min(position, state.doc.content.size)));
+    // Merged cells show blocks in another order than the text has, but inside their table.
+    const isTyping = start!.parent.isTextblock && start!.sameParent(end!);
+    const from = isTyping ? start!.before() : start!.depth > 0 ? start!.before(1) : start!.pos;
+    const to = isTyping ? end!.after() : end!.depth > 0 ? end!.after(1) : end!.pos;
+    const edge = isTyping ? 1 : 0;
+    const stored = { from: toTextPosition(state, from + edge)! - edge, to: toTextPosition(state, to - edge)! + edge };
+    const isInside = (decoration: Decoration) => decoration.to > from && decoration.from < to;
+    // The parts of one format have the same decoration.
+    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored)).filter(isInside)
+        .map((decoration) => [identity(decoration), decoration]));
+    const shown = decorations.find(from, to).filter(isInside);
+    const isRight = shown.length === wanted.size && new Set(shown.map(identity).filter((each) => wanted.has(each))).size === wanted.size;
+    return isRight ? undefined : decorations.remove(shown).add(state.doc, [...wanted.values()]);
+}
+
+/**
+ * Returns a plugin that highlights suggestions. The editor also needs the plugin `collaboration`, with the same `suggestions`.
+ *
+ * A highlight is a `span` with the class `thalweg-insertion`, `thalweg-deletion` or `thalweg-format`, the id in `data-suggestion`,
+ * and the name of the author in `data-author` and `title`. CSS variables with the names of the classes set the colours. A block
+ * has a pilcrow, or an outline if it has no content, with a class such as `thalweg-block-insertion`.
+ */
+export function suggestionHighlights({ suggestions, onSelect }: HighlightOptions): Plugin {
+    const runs = runsOf.get(suggestions);
+    if (!runs) {
+        throw Object.assign(new TypeError(`suggestions must be an instance of Suggestions, was ${String(suggestions)}`), { code: "argument" });
+    }
+    return new Plugin<Highlights>({
+        key,
+        state: {
+            init: () => ({ suggestions, decorations: DecorationSet.empty, changed: undefined }),
+            apply(tr, value) {
+                const given = tr.getMeta(key) as DecorationSet | undefined;
+                return given ? { suggestions, decorations: given, changed: undefined } : !tr.docChanged ? value
+                    : { suggestions, decorations: value.decorations.map(tr.mapping, tr.doc), changed: changedBy(tr, unchecked(value)) };
+            },
+        },
+        props: { decorations: (state) => key.getState(state)?.decorations },
+        view(view: EditorView) {
+            let [open, scheduled, selected] = [true, false, "[]"];
+            /* The range of the text that has changed. A suggestion can change without a step of the editor. */
+            let edited: TextRange | undefined = { from: 0, to: runs.text.length };
+            const refresh = () => {
+                scheduled = false;
+                const { state } = view;
+                // A new element around the draft of an input method would end its composition.
+                if (open && !view.composing && toEditorPosition(state, 0) !== undefined) {
+                    const highlights = key.getState(state)!;
+                    const changed = unchecked(highlights);
+                    const at = (offset: number) => toEditorPosition(state, Math.min(offset, runs.text.length))!;
+                    const range = edited ? hull(changed, at(edited.from), at(edited.to)) : changed;
+                    edited = undefined;
+                    if (changed) {
+                        checked.add(changed);
+                    }
+                    const decorations = range && corrected(state, runs, highlights.decorations, range);
+                    if (decorations) {
+                        view.dispatch(state.tr.setMeta(key, decorations).setMeta("addToHistory", false));
+                    }
+                }
+            };
+            // The binding and the runs learn of an edit one after the other. A microtask still runs before the page is drawn.
+            const schedule = () => {
+                if (!scheduled && (edited ?? unchecked(key.getState(view.state)!))) {
+                    scheduled = true;
+                    queueMicrotask(refresh);
+                }
+            };
+            const unsubscribe = runs.text.on("changed", ({ edits }) => {
+                const [{ at, length } = { at: 0, length: 0 }] = changesOf(edits, 1);
+                const moved = edited && { from: transformPosition(edited.from, edits, false), to: transformPosition(edited.to, edits, true) };
+                edited = hull(moved, at, at + length + growthOf(edits));
+                schedule();
+            });
+            const composed = () => void setTimeout(refresh, COMPOSITION_END_MILLIS);
+            view.dom.addEventListener("compositionend", composed);
+            schedule();
+            return {
+                update() {
+                    schedule();
+                    const ids = onSelect ? suggestionsAt(view.state) : [];
+                    if (JSON.stringify(ids) !== selected) {
+                        selected = JSON.stringify(ids);
+                        onSelect?.(ids);
+                    }
+                },
+                destroy() {
+                    open = false;
+                    unsubscribe();
+                    view.dom.removeEventListener("compositionend", composed);
+                },
+            };
+        },
+    });
+}
+
+/** Returns the ids of the suggestions that are highlighted at a range of the editor, by default its selection. */
+export function suggestionsAt(state: EditorState, { from, to }: TextRange = state.selection): string[] {
+    const found = key.getState(state)?.decorations.find(from, to)
+        .filter((each) => from === to || each.from === each.to || each.from < to && from < each.to) ?? [];
+    return [...new Set(found.toSorted((one, other) => one.from - other.from).map((each) => specOf(each).suggestion))];
+}
+
+function decision(accept: boolean, id: string | undefined): Command {
+    return (state, dispatch) => {
+        const suggestions = key.getState(state)?.suggestions;
+        const ids = (id === undefined ? suggestionsAt(state) : [id])
+            .filter((each) => suggestions?.range(each) && (accept ? suggestions.canEdit : suggestions.canDecline(each)));
+        if (dispatch && ids.length > 0) {
+            suggestions![accept ? "accept" : "decline"](ids);
+        }
+        return ids.length > 0;
+    };
+}
+
+/** Returns a command that accepts a suggestion, by default all at the selection. It applies if there is one, and the user may. */
+export const acceptSuggestion = (id?: string): Command => decision(true, id);
+
+/** Returns a command that declines a suggestion, by default all at the selection that the user may decline. */
+export const declineSuggestion = (id?: string): Command => decision(false, id);
+
+/** Returns a command that selects a suggestion and scrolls to it. It applies if the suggestion is pending. */
+export function selectSuggestion(id: string): Command {
+    return (state, dispatch) => {
+        const range = key.getState(state)?.suggestions.range(id);
+        const [from, to] = range ? [toEditorPosition(state, range.from), toEditorPosition(state, range.to)] : [];
+        if (from === undefined || to === undefined) {
+            return false;
+        }
+        dispatch?.(state.tr.setSelection(TextSelection.between(state.doc.resolve(from), state.doc.resolve(to))).scrollIntoView());
+        return true;
+    };
+}

@@ -1,0 +1,214 @@
+// Where the suggestions of a text are. An edit moves the runs behind it, and only those that it touches are read again.
+
+import type { TextRange } from "../comments/characters.js";
+import { LINE_BREAK, MARKER, type Span } from "../internal/blocks.js";
+import { growthOf } from "../internal/edits.js";
+import { hasSuggestionKeys } from "../internal/suggested.js";
+import { changesOf } from "../prosemirror/spans.js";
+import { same } from "../stores/store.js";
+import type { CollaborativeText, Edit } from "../thalweg-local.js";
+import { marksOf, wholeKey, type Mark } from "./tags.js";
+
+/* Each change moves all runs behind it. */
+const MAX_SEPARATE_CHANGES = 20;
+/* Engines limit the arguments of a call. */
+const MAX_ARGUMENTS = 1000;
+
+/** A suggestion at one moment. It is the same object until the suggestion changes. */
+export interface Suggestion {
+    readonly id: string;
+    readonly author: { readonly id: string; readonly name: string };
+    /** When it was begun, in milliseconds since 1970, by the clock of the author. */
+    readonly time: number;
+    /** The plain text that it adds, with a line feed for the end of each block. */
+    readonly inserted: string;
+    /** The same for what it removes. */
+    readonly deleted: string;
+    /** The stored attributes that it changes, such as `bold`, `$block` for the type of a block, or `$in` for its list or table. */
+    readonly formatted: readonly string[];
+}
+
+/** Characters with the same attributes, among them those of a suggestion. */
+export interface Run {
+    from: number;
+    to: number;
+    /** Undefined for a range that has changed, and has not been read since. */
+    readonly span: Span | undefined;
+    /** The pending ones. */
+    readonly marks: readonly Mark[];
+    /** Those of the marks, by id. */
+    readonly entries: readonly Entry[];
+}
+
+interface Entry {
+    readonly id: string;
+    readonly runs: Set<Run>;
+    snapshot?: Suggestion;
+    changed: boolean;
+    /** The version of the last list that has it. */
+    listed: number;
+}
+
+function snapshotOf({ id, runs }: Entry): Suggestion {
+    const marks = [...runs].sort((one, other) => one.from - other.from)
+        .flatMap((run) => run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, text: run.span!.insert })));
+    const plain = (kind: Mark["kind"]) => marks.map(({ mark, text }) => (mark.kind === kind ? text : "")).join("")
+        .replaceAll(MARKER, "").replaceAll(LINE_BREAK, "\n");
+    const keys = marks.flatMap(({ mark: { kind, changed } }) => (kind === "format" && wholeKey(changed) === changed ? [changed] : []));
+    const { author, name, time } = marks[0]!.mark.tag;
+    return { id, author: { id: author, name }, time, inserted: plain("insertion"), deleted: plain("deletion"), formatted: [...new Set(keys)].sort() };
+}
+
+export class Runs {
+    /* Ascending. */
+    #runs: Run[] = [];
+    readonly #unread = new Set<Run>();
+    readonly #entries = new Map<string, Entry>();
+    /* The entries that have lost a run. They keep their snapshots until the unread ranges have been read. */
+    readonly #emptied: Entry[] = [];
+    readonly #listeners = new Set<() => void>();
+    /* The length of the text after the events so far. */
+    #length: number;
+    #version = 0;
+    #listed = -1;
+    #list: readonly Suggestion[] = [];
+
+    constructor(readonly text: CollaborativeText) {
+        this.#length = text.length;
+        this.#replace(0, 0, this.#read(0, text.length));
+        text.on("changed", ({ edits }) => this.#follow(edits));
+    }
+
+    /** Adds a listener that is called during each edit that may change a suggestion. */
+    listen(listener: () => void): () => void {
+        this.#listeners.add(listener);
+        return () => void this.#listeners.delete(listener);
+    }
+
+    /** Returns the runs that overlap a range. */
+    within(from: number, to: number): Run[] {
+        this.#refresh();
+        return this.#runs.slice(this.#search((run) => run.to > from), this.#search((run) => run.from >= to));
+    }
+
+    range(id: string): TextRange | undefined {
+        this.#refresh();
+        const runs = [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from);
+        return runs[0] && { from: runs[0].from, to: runs.at(-1)!.to };
+    }
+
+    authorOf(id: string): string | undefined {
+        this.#refresh();
+        const [run] = this.#entries.get(id)?.runs ?? [];
+        return run?.marks.find(({ tag }) => tag.id === id)?.tag.author;
+    }
+
+    list(): readonly Suggestion[] {
+        this.#refresh();
+        if (this.#listed !== this.#version) {
+            const list: Suggestion[] = [];
+            for (const { entries } of this.#runs) {
+                for (const entry of entries) {
+                    if (entry.changed) {
+                        const snapshot = snapshotOf(entry);
+                        entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
+                        entry.changed = false;
+                    }
+                    if (entry.listed !== this.#version) {
+                        entry.listed = this.#version;
+                        list.push(entry.snapshot!);
+                    }
+                }
+            }
+            this.#list = list.length === this.#list.length && list.every((each, i) => each === this.#list[i]) ? this.#list : list;
+            this.#listed = this.#version;
+        }
+        return this.#list;
+    }
+
+    /* Returns the index of the first run that passes a test, which all later ones pass, too. */
+    #search(test: (run: Run) => boolean): number {
+        let [low, high] = [0, this.#runs.length];
+        while (low < high) {
+            const middle = (low + high) >>> 1;
+            [low, high] = test(this.#runs[middle]!) ? [low, middle] : [middle + 1, high];
+        }
+        return low;
+    }
+
+    #follow(all: readonly Edit[]): void {
+        const version = this.#version;
+        for (const { at, length, edits } of changesOf(all, MAX_SEPARATE_CHANGES).reverse()) {
+            const runs = this.#runs;
+            const growth = growthOf(edits);
+            const [first, end] = [this.#search((run) => run.to >= at), this.#search((run) => run.from > at + length)];
+            for (let i = end; i < runs.length; i++) {
+                runs[i]!.from += growth;
+                runs[i]!.to += growth;
+            }
+            if (first < end || hasSuggestionKeys(edits)) {
+                const [from, to] = first < end ? [Math.min(at, runs[first]!.from), Math.max(at + length, runs[end - 1]!.to)] : [at, at + length];
+                const unread = { from, to: to + growth, span: undefined, marks: [], entries: [] };
+                this.#replace(first, end, [unread]);
+                this.#unread.add(unread);
+            }
+            this.#length += growth;
+        }
+        if (version !== this.#version) {
+            this.#listeners.forEach((listener) => listener());
+        }
+    }
+
+    #refresh(): void {
+        // In a transaction, and for earlier listeners, the text is ahead of its events.
+        if (this.#length === this.text.length) {
+            for (const unread of this.#unread) {
+                const index = this.#runs.indexOf(unread, this.#search((run) => run.to >= unread.to));
+                this.#replace(index, index + 1, this.#read(unread.from, unread.to));
+            }
+            this.#emptied.splice(0).forEach(({ id, runs }) => runs.size === 0 && this.#entries.delete(id));
+        }
+    }
+
+    #read(from: number, to: number): Run[] {
+        let position = from;
+        return (this.text.contents(from, to) as Span[]).flatMap((span) => {
+            position += span.insert.length;
+            // A format that is no longer pending has a run, too, because a change of its attribute can make it pending again.
+            const all = marksOf(span.attributes);
+            const marks = all.filter(({ pending }) => pending);
+            const entries = [...new Set(marks.map(({ tag }) => tag.id))].sort().map((id) => {
+                const entry = this.#entries.get(id) ?? { id, runs: new Set<Run>(), changed: true, listed: -1 };
+                this.#entries.set(id, entry);
+                return entry;
+            });
+            return all.length > 0 ? [{ from: position - span.insert.length, to: position, span, marks, entries }] : [];
+        });
+    }
+
+    #replace(first: number, end: number, added: readonly Run[]): void {
+        for (const run of this.#runs.slice(first, end)) {
+            this.#unread.delete(run);
+            for (const entry of run.entries) {
+                entry.runs.delete(run);
+                entry.changed = true;
+                this.#emptied.push(entry);
+            }
+        }
+        for (const run of added) {
+            for (const entry of run.entries) {
+                entry.runs.add(run);
+                entry.changed = true;
+            }
+        }
+        if (added.length <= MAX_ARGUMENTS) {
+            this.#runs.splice(first, end - first, ...added);
+        } else {
+            this.#runs = this.#runs.slice(0, first).concat(added, this.#runs.slice(end));
+        }
+        this.#version++;
+    }
+}
+
+/** The runs of each `Suggestions`, for the highlights. They are not API. */
+export const runsOf = new WeakMap<object, Runs>();

@@ -1,0 +1,42 @@
+// The thread of a suggestion is an ordinary one whose id begins with that of the suggestion. The rest of the id is random,
+// because two threads that are started at the same time cannot share an anchor.
+
+import type { TextRange } from "../comments/characters.js";
+import type { Comments, Thread } from "../comments/index.js";
+import { addersOf, anchorsOf } from "../comments/shared.js";
+import type { SharedString } from "../thalweg-string.js";
+
+/* How far the words beside a suggestion without any may reach. */
+const NEAR = 40;
+
+/* The id of a thread must not have a slash, and a dot ends the prefix. */
+const prefixOf = (id: string) => `${id.replace(/[%./]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)}.`;
+
+/* A list asks for the thread of each suggestion. */
+const byPrefix = new WeakMap<readonly Thread[], Map<string, Thread>>();
+
+export function threadOf(comments: Comments, text: SharedString, id: string): Thread | undefined {
+    if (anchorsOf.get(comments)?.text !== text) {
+        throw Object.assign(new TypeError("comments must be an instance of Comments for the same text"), { code: "argument" });
+    }
+    const threads = comments.threads();
+    const found = byPrefix.get(threads) ?? new Map(threads.toSorted((one, other) => (one.id < other.id ? 1 : -1))
+        .map((thread) => [thread.id.slice(0, thread.id.indexOf(".") + 1), thread]));
+    byPrefix.set(threads, found);
+    return found.get(prefixOf(id));
+}
+
+/** Adds the thread of a suggestion. If that changes only blocks, the thread is on the next word, or else on the previous one. */
+export function startThread(comments: Comments, id: string, range: TextRange, body: string): string {
+    const { characters } = anchorsOf.get(comments)!;
+    let words = characters.trim(range);
+    if (words.from === words.to) {
+        const after = characters.trim({ from: range.to, to: characters.length });
+        const before = characters.trim({ from: 0, to: range.from });
+        // Both patterns stop before half of a surrogate pair.
+        const next = /^\s*[^\s\p{Surrogate}]*/u.exec(characters.slice(after.from, after.from + NEAR))![0];
+        const previous = /[^\s\p{Surrogate}]*\s*$/u.exec(characters.slice(Math.max(0, before.to - NEAR), before.to))![0];
+        words = after.from < after.to ? { from: after.from, to: after.from + next.length } : { from: before.to - previous.length, to: before.to };
+    }
+    return addersOf.get(comments)!(words, body, prefixOf(id));
+}

@@ -1,0 +1,170 @@
+// Turns the edits of one command into a suggestion.
+
+import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
+import { randomId } from "../internal/hash.js";
+import { difference, sameJson } from "../internal/json.js";
+import { combined } from "../internal/parts.js";
+import { isSuggestionKey, type Translation } from "../internal/suggested.js";
+import { changesOf, type Change } from "../prosemirror/spans.js";
+import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
+import {
+    declined, DELETION, FORMAT, INSERTION, marksOf, pendingFormats, valueOf, wholeKey, withChanges, withoutTags, type Mark, type Tag,
+} from "./tags.js";
+
+/* How many characters are read at a time in search of the end of a block. */
+const WINDOW = 256;
+
+interface Author {
+    readonly id: string;
+    readonly name: string;
+}
+
+const read = (text: CollaborativeText, from: number, to: number) => text.contents(from, to) as Span[];
+const isBy = ({ tag }: Mark, author: Author) => tag.author === author.id && tag.name === author.name;
+const has = (attributes: Attributes | undefined, kind: Mark["kind"], author: string) =>
+    marksOf(attributes).some((mark) => mark.kind === kind && mark.tag.author === author);
+
+/** Returns the tag of a suggestion of the author that a change continues. */
+function continuedTag(text: CollaborativeText, { at, length, edits }: Change, author: Author): Tag | undefined {
+    const formats = edits.every((edit) => "retain" in edit);
+    // Enter at the edge of a block inserts a whole block beside it, beyond its line feed or its marker.
+    const isBlock = edits.some((edit) => "insert" in edit && edit.attributes?.$block !== undefined);
+    const reach = formats ? 0 : isBlock ? 2 : 1;
+    return read(text, Math.max(0, at - reach), Math.min(text.length, at + length + reach)).flatMap(({ attributes }) => marksOf(attributes))
+        .find((mark) => mark.pending && formats === (mark.kind === "format") && isBy(mark, author))?.tag;
+}
+
+/**
+ * Returns what to store if a change joins a suggested block to the one before it. Enter has put that block behind a line feed
+ * of the base. If this were struck, the editor would go on showing two blocks, so the suggested text moves before it instead.
+ */
+function rejoined(text: CollaborativeText, { at, length, edits }: Change, author: Author): Edit[] | undefined {
+    if (length !== 2 || !edits.every((edit) => "delete" in edit)) {
+        return undefined;
+    }
+    const isOnlyInserted = ({ attributes = NO_ATTRIBUTES }: Span) =>
+        Object.keys(attributes).filter(isSuggestionKey).length === 1 && marksOf(attributes).some((mark) => mark.kind === "insertion" && isBy(mark, author));
+    const [end, marker] = read(text, at, at + length);
+    if (end?.insert !== BLOCK_END || marksOf(end.attributes).length > 0 || marker?.attributes?.$block === undefined || !isOnlyInserted(marker)) {
+        return undefined;
+    }
+    for (let size = WINDOW; ; size *= 2) {
+        const to = Math.min(text.length, at + length + size);
+        const moved: Span[] = [];
+        for (const span of read(text, at + length, to)) {
+            if (!isOnlyInserted(span) || span.attributes?.$block !== undefined) {
+                return undefined;
+            }
+            moved.push({ ...span, insert: span.insert.split(BLOCK_END, 1)[0]! });
+            if (span.insert.includes(BLOCK_END)) {
+                return [{ retain: at }, ...moved, { retain: 1 }, { delete: moved.reduce((sum, { insert }) => sum + insert.length, length) }];
+            }
+        }
+        if (to === text.length) {
+            return undefined;
+        }
+    }
+}
+
+/** Returns the attributes of a character after a change of its format has been suggested. */
+function formatted(stored: Attributes, changes: Attributes, tag: Tag): Attributes {
+    const isOwn = has(stored, "insertion", tag.author);
+    const pending = pendingFormats(stored);
+    const tags = Object.entries(changes).map(([key, after]) => {
+        const earlier = pending.find(({ changed }) => changed === key);
+        const before = earlier ? earlier.before : valueOf(stored, key);
+        return [FORMAT + key, isOwn || sameJson(before, after) ? null : { ...tag, before, after }];
+    });
+    const result = withChanges(stored, { ...changes, ...Object.fromEntries(tags) as Attributes });
+    // Parts differ from what they were even if their value is the same again.
+    const formats = pendingFormats(result);
+    const [wanted, base] = [combined(result), combined(withChanges(result, declined(formats)))];
+    const keys = Object.keys(changes).map(wholeKey).filter((key) => sameJson(wanted[key], base[key]));
+    return withChanges(result, declined(formats.filter(({ changed }) => keys.includes(wholeKey(changed)))));
+}
+
+class Translator implements Translation {
+    readonly stored: Edit[] = [];
+    readonly #correction: Edit[] = [];
+    /* A replacement is stored after the struck text, so insertions wait for the deletions at their place. */
+    readonly #inserted: Span[] = [];
+
+    constructor(private readonly tag: Tag) {}
+
+    get correction(): Edit[] {
+        return this.#correction.slice(0, this.#correction.findLastIndex((edit) => !("retain" in edit) || edit.attributes) + 1);
+    }
+
+    insert(span: Span): void {
+        this.#inserted.push(span);
+    }
+
+    flush(): void {
+        for (const { insert, attributes } of this.#inserted.splice(0)) {
+            this.stored.push({ insert, attributes: { ...withoutTags(attributes), [INSERTION]: this.tag } });
+            this.#correction.push({ retain: insert.length });
+        }
+    }
+
+    delete({ insert, attributes = NO_ATTRIBUTES }: Span): void {
+        const { author } = this.tag;
+        if (has(attributes, "insertion", author)) {
+            this.stored.push({ delete: insert.length });
+        } else {
+            this.stored.push({ retain: insert.length, ...(!has(attributes, "deletion", author) && { attributes: { [DELETION + author]: this.tag } }) });
+            this.#correction.push({ insert, attributes });
+        }
+    }
+
+    retain(length: number, stored: Attributes = NO_ATTRIBUTES, correction: Attributes = NO_ATTRIBUTES): void {
+        this.flush();
+        const retain = (attributes: Attributes) => ({ retain: length, ...(Object.keys(attributes).length > 0 && { attributes }) });
+        this.stored.push(retain(stored));
+        this.#correction.push(retain(correction));
+    }
+
+    format(span: Span, wanted: Attributes): void {
+        const { insert, attributes = NO_ATTRIBUTES } = span;
+        const shown = withChanges(attributes, wanted);
+        const changes = withoutTags(difference(attributes, shown));
+        const keys = Object.keys(changes).map(wholeKey);
+        const isTaken = pendingFormats(attributes).some(({ tag, changed }) => tag.author !== this.tag.author && keys.includes(wholeKey(changed)));
+        if (isTaken && !marksOf(attributes).some(({ kind }) => kind === "deletion")) {
+            // An attribute has one suggestion at a time, so the second author suggests a copy.
+            this.flush();
+            this.delete(span);
+            this.insert({ insert, attributes: shown });
+            this.flush();
+        } else {
+            const result = isTaken ? attributes : formatted(attributes, changes, this.tag);
+            this.retain(insert.length, difference(attributes, result), difference(shown, result));
+        }
+    }
+}
+
+/** Returns what to store instead of some edits, and the id of the suggestion. */
+export function translate(text: CollaborativeText, edits: readonly Edit[], author: Author): Translation & { readonly id: string } {
+    const changes = changesOf(edits, Infinity);
+    const tag = changes.reduce<Tag | undefined>((found, change) => found ?? continuedTag(text, change, author), undefined)
+        ?? { id: randomId(), author: author.id, name: author.name, time: Date.now() };
+    const stored = changes.length === 1 ? rejoined(text, changes[0]!, author) : undefined;
+    if (stored) {
+        return { id: tag.id, stored, correction: [] };
+    }
+    const translator = new Translator(tag);
+    let position = 0;
+    for (const edit of edits) {
+        if ("insert" in edit) {
+            translator.insert(edit);
+        } else if ("delete" in edit) {
+            read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
+        } else if (edit.attributes) {
+            read(text, position, position += edit.retain).forEach((span) => translator.format(span, edit.attributes!));
+        } else if (edit.retain !== 0) {
+            translator.retain(edit.retain);
+            position += edit.retain;
+        }
+    }
+    translator.flush();
+    return { id: tag.id, stored: translator.stored, correction: translator.correction };
+}
