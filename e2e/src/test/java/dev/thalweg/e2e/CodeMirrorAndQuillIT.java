@@ -67,8 +67,6 @@ class CodeMirrorAndQuillIT {
     void usersTypeComposeAndPaste(String editor, String kind) throws IOException {
         open(editor);
         String id = "editors-" + UUID.randomUUID();
-        // The first user finds no document, and creates it.
-        browser.expect("404.*sha=" + id);
         call("join", kind, browser.server().address(""), id, NAME, "ada");
         call("join", kind, browser.server().address(""), id, "Bob", "bob");
         Locator ada = page.locator("#ada [contenteditable=true]");

@@ -134,8 +134,7 @@ class DocumentedProgramsIT {
 
     @Test
     void theFirstProgramsInJavaAndJavaScriptAndOnAPageEditOneDocument() throws IOException {
-        // The page may be the first to open the document, or create it at the same time as another program.
-        browser.expect("404.* at .*/commits");
+        // The page may create the document at the same time as another program.
         browser.expect("409.* at .*/documents/.*");
         compile(DocumentedProgram.in("java"));
         installModule();

@@ -32,7 +32,6 @@ class PreflightIT {
 
     @Test
     void laterVisitsTakeOneRequestAndNoPreflight() throws Exception {
-        browser.expect("404.* at .*/commits");
         try (PathProxy proxy = new PathProxy(URI.create(browser.server().address("")).getPort())) {
             Page page = browser.builtPage("/module/package.json", new Browser.NewContextOptions());
             page.evaluate(VISIT, proxy.address());

@@ -48,8 +48,6 @@ class ProseMirrorIT {
     }
 
     private void start(String binding, String kind, String html) {
-        // Opening asks for the document before it creates it.
-        browser.expect("404.*/commits");
         page = browser.visit(pages.address("/prosemirror.html"), new Browser.NewContextOptions());
         page.evaluate("options => start(options)",
                 Map.of("url", browser.server().address(""), "binding", binding, "kind", kind, "html", html));

@@ -77,7 +77,6 @@ class RejectedEditsIT {
     @Test
     void tiptapKeepsItsCaretAndTheLaterTyping() throws Exception {
         try (StaticServer pages = EditorPages.serve("prosemirror")) {
-            browser.expect("404.*/commits");
             Page page = browser.visit(pages.address("/prosemirror.html"), new Browser.NewContextOptions());
             page.evaluate("options => start(options)", Map.of("url", service.address(), "binding", "tiptap", "kind",
                     "SharedString", "html", "<p>one.</p>", "key", KEY));

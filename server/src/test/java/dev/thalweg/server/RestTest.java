@@ -129,6 +129,18 @@ class RestTest extends OneDocument {
     }
 
     @Test
+    void aMissingDocumentIsAnEmptyListOnlyForThalwegsClients() throws Exception {
+        String path = "/repos/tinylicious/commits?count=1&sha=missing";
+        String opening = path + "&contents=1&packed=1";
+        String missing = TestTokens.of("missing", Scopes.ALL);
+        refused(server.get(path, missing), 404, "No such document");
+        HttpResponse<String> response = server.get(opening, missing);
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEqualTo("[]");
+        assertThat(server.get(opening, "invalid").statusCode()).isEqualTo(401);
+    }
+
+    @Test
     void acceptsTheTokenInAllFormats() throws Exception {
         String path = "/repos/tinylicious/commits?count=1&sha=" + document;
         String pair = Base64.getEncoder().encodeToString(("tinylicious:" + token).getBytes(StandardCharsets.UTF_8));

@@ -136,7 +136,8 @@ public final class Routes {
                 Map.of("sha", "The document, or the id of a commit.", "count", "The largest number, at most 100.",
                         "contents", "1 for a single version with its tree and the messages after it.", "last",
                         "With contents: the sequence number of the last message that is wanted.", "packed",
-                        "With contents: 1 for the member packed instead of contents."),
+                        "With contents: 1 for the member packed instead of contents. A document that does not exist "
+                                + "then has an empty list instead of the status 404."),
                 null,
                 200, ref("GitCommit").list());
         get("/git/commits/{sha}", "Returns a version.", "GitCommit");

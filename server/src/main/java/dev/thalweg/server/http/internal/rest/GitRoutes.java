@@ -153,7 +153,17 @@ final class GitRoutes {
     }
 
     private RestResponse versions(RestCall call) throws Refusal, ProtocolException, StoreException {
-        DocumentKey key = document(call);
+        boolean packs = "1".equals(call.request().query().get("packed"));
+        DocumentKey key;
+        try {
+            key = document(call);
+        } catch (Refusal e) {
+            // Thalweg's clients look for a document before they create it, and browsers log each 404 as an error.
+            if (packs && e.status() == 404) {
+                return RestResponse.ok(new JsonArray(List.of()));
+            }
+            throw e;
+        }
         String wanted = call.request().query().getOrDefault("sha", key.documentId());
         int count = Math.max(1, Math.min(call.request().number("count", 1), 100));
         SummaryStore objects = objects(key);
@@ -165,7 +175,7 @@ final class GitRoutes {
         }
         if ("1".equals(call.request().query().get("contents")) && documents.limits().permits(key, scopes, id)
                 && objects.objects().get(id) instanceof GitCommit commit) {
-            return withContents(key, id, commit, "1".equals(call.request().query().get("packed")),
+            return withContents(key, id, commit, packs,
                     Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1));
         }
         List<JsonValue> versions = new ArrayList<>();
