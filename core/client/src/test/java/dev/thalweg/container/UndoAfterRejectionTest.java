@@ -208,6 +208,70 @@ class UndoAfterRejectionTest {
     }
 
     @Test
+    void editsOfTextThatAnUndoHasBroughtBackStayInItIfTheRemovalIsRejected() {
+        for (int seed = 0; seed < 40; seed++) {
+            Random random = new Random(seed);
+            Author author = new Author();
+            SharedString string = author.string;
+            int keys = 1 + random.nextInt(3);
+            for (int key = 0; key < keys; key++) {
+                int end = 7 - 2 * key;
+                author.edit(true, () -> string.removeText(end - 2, end));
+            }
+            for (int key = 0; key < keys; key++) {
+                author.undo.undoOperation();
+            }
+            if (random.nextBoolean()) {
+                author.undo.redoOperation();
+                author.undo.undoOperation();
+            }
+            List<String> texts = new ArrayList<>();
+            for (int step = 0; step < 4; step++) {
+                int at = random.nextInt(string.getLength() - 1);
+                String name = "<" + step + ">";
+                texts.add(string.getText());
+                author.edit(false, List.<Runnable>of(() -> string.insertText(at, name),
+                        () -> string.removeText(at, at + 1),
+                        () -> string.annotateRange(at, at + 2, JsonObject.of("style", JsonValue.of(name))),
+                        () -> author.intervals.add(at, at + 1, JsonObject.EMPTY)).get(random.nextInt(4)));
+                if (random.nextInt(4) == 0) {
+                    author.undo.undoOperation();
+                    texts.removeLast();
+                }
+            }
+            JsonValue seen = string.snapshot();
+            author.settle();
+            assertThat(string.snapshot()).as("seed %d", seed).isEqualTo(seen);
+            assertThat(get(author.program.container(), SharedString.TYPE).snapshot()).isEqualTo(string.snapshot());
+            while (!texts.isEmpty()) {
+                author.undo.undoOperation();
+                assertThat(string.getText()).as("seed %d", seed).isEqualTo(texts.removeLast());
+            }
+        }
+    }
+
+    @Test
+    void aRowStaysBetweenThoseThatAnUndoHasBroughtBackIfTheRemovalIsRejected() {
+        Author author = new Author();
+        SharedMatrix matrix = author.matrix;
+        author.edit(false, () -> {
+            matrix.insertRows(1, 1);
+            matrix.setCell(0, 0, JsonValue.of("top"));
+            matrix.setCell(1, 0, JsonValue.of("bottom"));
+        });
+        author.edit(true, () -> matrix.removeRows(0, 2));
+        author.undo.undoOperation();
+        author.edit(false, () -> {
+            matrix.insertRows(1, 1);
+            matrix.setCell(1, 0, JsonValue.of("middle"));
+        });
+        JsonValue seen = matrix.snapshot();
+        author.settle();
+        assertThat(author.front.rejections).isEqualTo(1);
+        assertThat(get(author.program.container(), SharedMatrix.TYPE).snapshot()).isEqualTo(seen);
+    }
+
+    @Test
     void theEditAfterARejectedUndoRevertsToWhatHasStayed() {
         Author author = new Author();
         author.edit(false, () -> author.write(0b1111011, 0, "early"));

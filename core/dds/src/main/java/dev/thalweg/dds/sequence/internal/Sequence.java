@@ -198,6 +198,7 @@ public final class Sequence {
         stamp.tracked = null;
         stamp.original = null;
         stamp.reverted = null;
+        stamp.releaseSource();
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         if (stamp.edit == null) {
@@ -393,6 +394,9 @@ public final class Sequence {
 
     /** Removes the effect of a pending stamp. */
     void revoke(Stamp stamp) {
+        if (stamp.source != null) {
+            Originals.takeOver(this, stamp, stamp.source);
+        }
         obliterations.remove(stamp);
         for (Run run : stamp.inOrder()) {
             if (run.insertion != stamp) {
@@ -408,6 +412,19 @@ public final class Sequence {
             tree.remove(run);
         }
         stamp.clear();
+        stamp.releaseSource();
+    }
+
+    /** Moves a pending run directly behind another one. */
+    void move(Run run, Run left) {
+        if (run.shown > 0) {
+            observer.removed(RunTree.shownBefore(run), run);
+        }
+        tree.remove(run);
+        tree.insertAfter(left, run, run.insertion);
+        if (run.shown > 0) {
+            observer.inserted(RunTree.shownBefore(run), run);
+        }
     }
 
     private Run newRun(SequenceEdit.Insert insert, Stamp stamp) {
@@ -553,7 +570,8 @@ public final class Sequence {
         removal.add(run);
     }
 
-    private void stamp(Run run, Stamp stamp) {
+    /** Applies a removal or an annotation to a run. */
+    void stamp(Run run, Stamp stamp) {
         if (!(stamp.edit instanceof SequenceEdit.Annotate annotate)) {
             link(run, stamp);
             refresh(run, stamp);

@@ -32,6 +32,9 @@ public final class Stamp extends RunSet {
     /** While it is a pending undo: the removed run that it copies, if that has pending edits. */
     @Nullable
     Run original;
+    /** While it is a pending undo of a pending removal: the units that it copies. */
+    @Nullable
+    Tracked source;
     /** While it is a pending undo of a pending annotation: that one. */
     @Nullable
     Stamp reverted;
@@ -50,6 +53,14 @@ public final class Stamp extends RunSet {
 
     boolean pending() {
         return sequenceNumber == PENDING;
+    }
+
+    /** Lets the sequence forget the {@link #source}. */
+    void releaseSource() {
+        if (source != null) {
+            source.release();
+            source = null;
+        }
     }
 
     /** Returns the edits that were sent. */

@@ -187,7 +187,12 @@ public final class Tracked extends RunSet {
                 continue;
             }
             int position = restored + (places[i] == places[nearest] ? start : places[i]);
-            sequence.reinsertions.add(run, insertCopy(run, position, editor).insertion);
+            Stamp copy = insertCopy(run, position, editor).insertion;
+            sequence.reinsertions.add(run, copy);
+            if (copy.pending() && run.removedAt() == Stamp.PENDING) {
+                copy.source = new Tracked(edit, sequence, behind);
+                copy.source.tag(run, run.properties);
+            }
             restored += run.length;
         }
     }
