@@ -66,6 +66,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     private final Set<String> withheldPaths = new HashSet<>();
     private boolean sending;
     private int unstoredWithdrawals;
+    /* The sequence number for which a withdrawal has rebased all batches since they were last sent, or -1. */
+    private int rebasedAt = -1;
     /* The client whose batch of several messages has been acknowledged partially. */
     private @Nullable String continuing;
     private String acknowledgedBy = "";
@@ -125,7 +127,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     @Override
     public void withdrawn(@Nullable String only) {
         if (only == null || !copy.withdraw(only)) {
-            rebase(container.sequenceNumber(), container.sequenceNumber());
+            rebasedAt = container.sequenceNumber();
+            rebase(rebasedAt, rebasedAt);
         }
         changed(true);
         if (owner != null) {
@@ -286,11 +289,16 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
 
     @Override
     public void resubmit() {
-        sending = true;
-        rebase(container.sequenceNumber(), container.sequenceNumber());
-        sending = false;
+        String clientId = String.valueOf(container.clientId());
+        // On the same connection, withheld operations and blobs have been dealt with.
+        if (rebasedAt != container.sequenceNumber() || !clientId.equals(copy.clientId)) {
+            sending = true;
+            rebase(container.sequenceNumber(), container.sequenceNumber());
+            sending = false;
+        }
+        rebasedAt = -1;
         continuing = null;
-        copy.clientId = String.valueOf(container.clientId());
+        copy.clientId = clientId;
         submissions.transmitAll(submissions.pending.drain());
         changed(true);
     }
