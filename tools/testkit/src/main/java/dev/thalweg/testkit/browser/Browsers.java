@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A headless Chromium for tests and benchmarks. It uses the installed browser or the one downloaded by Playwright, and
@@ -26,18 +27,22 @@ import java.util.Optional;
  */
 public final class Browsers implements AutoCloseable {
     private static final String NONE = "There is no Chromium for the browser tests: install one (on Debian or Ubuntu,"
-            + " as root: apt-get install chromium).";
+            + " as root: apt-get install chromium-headless-shell).";
+    /** Chromium without its user interface, which is otherwise started for each context even if nobody sees it. */
+    private static final String SHELL = "chromium-headless-shell";
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome",
-            "google-chrome-stable");
+            "google-chrome-stable", "Google Chrome", "Chromium", SHELL);
     private static final List<String> PLACES = List.of("/usr/bin", "/usr/local/bin", "/snap/bin",
             "/Applications/Google Chrome.app/Contents/MacOS", "/Applications/Chromium.app/Contents/MacOS");
 
     private final Playwright playwright;
     private final Browser browser;
+    private final Optional<Path> executable;
 
-    private Browsers(Playwright playwright, Browser browser) {
+    private Browsers(Playwright playwright, Browser browser, Optional<Path> executable) {
         this.playwright = playwright;
         this.browser = browser;
+        this.executable = executable;
     }
 
     /** Installs Chromium when it is missing, so that tests that run in parallel find it. */
@@ -47,24 +52,27 @@ public final class Browsers implements AutoCloseable {
 
     /** Starts the browser within a second or two; when it has to be installed first, within minutes. */
     public static Browsers launch() {
-        return launch(flags());
+        return launch(flags(), NAMES);
     }
 
-    /** Starts a browser for tests. Its pages are open for seconds only, so it does not optimize their programs. */
+    /**
+     * Starts a browser for tests, preferably the headless shell. Its pages are open for seconds only, so it does not
+     * optimize their programs.
+     */
     public static Browsers launchForTests() {
         List<String> flags = flags();
         flags.add("--js-flags=--no-opt --no-maglev --liftoff-only");
-        return launch(flags);
+        return launch(flags, Stream.concat(Stream.of(SHELL), NAMES.stream()).toList());
     }
 
-    private static Browsers launch(List<String> flags) {
+    private static Browsers launch(List<String> flags, List<String> names) {
         installMissing();
-        Optional<Path> executable = installed();
+        Optional<Path> executable = installed(names);
         Playwright playwright = Playwright.create(environment());
         try {
             LaunchOptions options = new LaunchOptions().setHeadless(true).setArgs(flags);
             executable.ifPresent(options::setExecutablePath);
-            return new Browsers(playwright, playwright.chromium().launch(options));
+            return new Browsers(playwright, playwright.chromium().launch(options), executable);
         } catch (RuntimeException failure) {
             playwright.close();
             throw failure;
@@ -74,7 +82,7 @@ public final class Browsers implements AutoCloseable {
     /** Starts another browser, whose data stay in a folder. Closing the result ends it. */
     public BrowserContext launchWithProfile(Path profile) {
         var options = new BrowserType.LaunchPersistentContextOptions().setHeadless(true).setArgs(flags());
-        installed().ifPresent(options::setExecutablePath);
+        executable.ifPresent(options::setExecutablePath);
         return playwright.chromium().launchPersistentContext(profile, options);
     }
 
@@ -101,12 +109,9 @@ public final class Browsers implements AutoCloseable {
         return new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"));
     }
 
-    private static Optional<Path> installed() {
+    private static Optional<Path> installed(List<String> names) {
         List<String> places = new ArrayList<>(PLACES);
         places.addAll(Arrays.asList(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)));
-        List<String> names = new ArrayList<>(NAMES);
-        names.add("Google Chrome");
-        names.add("Chromium");
         return names.stream().flatMap(name -> places.stream().map(place -> Path.of(place, name)))
                 .filter(Files::isExecutable).filter(Files::isRegularFile).findFirst();
     }
@@ -118,7 +123,7 @@ public final class Browsers implements AutoCloseable {
     }
 
     private static void installMissing() {
-        if (installed().isEmpty() && !playwrightHasOne()) {
+        if (installed(NAMES).isEmpty() && !playwrightHasOne()) {
             install();
         }
     }
@@ -127,9 +132,9 @@ public final class Browsers implements AutoCloseable {
         if (isRoot() && Files.exists(Path.of("/etc/debian_version"))) {
             say("Installing Chromium for the browser tests with apt-get");
             boolean fetched = run(ProcessCommand.of("apt-get", "update"))
-                    && run(ProcessCommand.of("apt-get", "install", "-y", "--no-install-recommends", "chromium")
+                    && run(ProcessCommand.of("apt-get", "install", "-y", "--no-install-recommends", SHELL)
                             .environment(Map.of("DEBIAN_FRONTEND", "noninteractive")));
-            if (fetched && installed().isPresent()) {
+            if (fetched && installed(NAMES).isPresent()) {
                 return;
             }
         }
