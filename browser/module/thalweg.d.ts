@@ -734,6 +734,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * lock limits edits to others.
      */
     canEdit(part: string): boolean;
+    /** Whether the user may suggest changes to the texts of an initial object: with the scope `part:suggest:NAME`, or if {@link canEdit} is true. */
+    canSuggest(part: string): boolean;
     /**
      * Adds a listener for edits that the service has rejected. They are no longer in the document, the store and the undo stack
      * then. It also receives the rejections for which there was no listener, and those in containers that replace this one.

@@ -138,6 +138,7 @@ const sidebar = [
       page("Format of comments", "specifications/comments"),
       page("Undo and restores", "specifications/undo"),
       page("What rules see", "specifications/rules"),
+      page("Checks of suggestions", "specifications/suggestion-checks"),
       page("Details of the history", "specifications/history"),
       page("Details of drafts", "specifications/drafts"),
       page("Sync API", "specifications/sync-api"),

@@ -69,6 +69,18 @@ commented.initialObjects.votes.increment(1);
 await assert.rejects(commented.synced(), /may not edit the part 'votes'/);
 await service.settled();
 assert.deepEqual([owned.initialObjects.votes.value, owned.initialObjects.notes.value], [0, 2]);
+if (SharedString) {
+    const lease = { initialObjects: { terms: SharedString } };
+    const { terms } = (await ada.open("lease", lease)).initialObjects;
+    const reviewed = await service.client("Rita", { scopes: ["doc:read", "part:suggest:terms"] }).open("lease", lease);
+    assert.deepEqual([reviewed.canSuggest("terms"), reviewed.canEdit("terms"), commented.canSuggest("votes")], [true, false, false]);
+    reviewed.initialObjects.terms.insertText(0, "Pets", { $insertion: { id: "s", author: "Rita", name: "Rita", time: 1 } });
+    await reviewed.synced();
+    reviewed.initialObjects.terms.insertText(0, "No ");
+    await assert.rejects(reviewed.synced(), /may only suggest changes to the part 'terms'/);
+    await service.settled();
+    assert.equal(terms.getText(), "Pets");
+}
 await assert.rejects(limited.create(form), { status: 403 });
 await assert.rejects(limited.saveVersion("form", "Mine"), { status: 403 });
 assert.throws(() => service.client("Dee", { scopes: scopes.slice(1) }), /must contain doc:read/);

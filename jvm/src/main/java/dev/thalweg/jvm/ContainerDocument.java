@@ -403,6 +403,11 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     }
 
     @Override
+    boolean permitsSuggestions(String part) {
+        return container.canSuggest(part);
+    }
+
+    @Override
     boolean locked() {
         return container.locked();
     }

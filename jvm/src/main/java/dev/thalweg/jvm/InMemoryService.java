@@ -94,7 +94,7 @@ public final class InMemoryService implements AutoCloseable {
      *
      * @param user   with an {@code id}, and a {@code name} that other users see
      * @param scopes {@link Scopes#ALL} to edit, or {@link Scopes#READ} and {@code part:write:NAME} for each part that it
-     *               may edit
+     *               may edit, and {@code part:suggest:NAME} for each in which it may only suggest
      * @throws IllegalArgumentException if the user has no id, or the scopes do not permit reading
      * @throws IllegalStateException    if the service is closed
      */

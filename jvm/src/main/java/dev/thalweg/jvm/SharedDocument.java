@@ -99,6 +99,16 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     /**
+     * Returns whether the user may suggest changes to the strings of a part: with the scope {@code part:suggest:NAME}, or
+     * because the user {@linkplain #canEdit may edit} it. Local-first documents have no suggestions.
+     *
+     * @param part the name in the document's type
+     */
+    public final boolean canSuggest(String part) {
+        return inspect(() -> !rejectsEdits() && permitsSuggestions(part));
+    }
+
+    /**
      * Returns whether the document is locked. Unless the lock exempts a part that the user {@linkplain #canEdit may edit},
      * it is {@linkplain #isReadOnly read-only}. If it is then also {@linkplain #isDirty dirty},
      * its value differs from the locked one by edits that are sent after it is unlocked.
@@ -110,6 +120,10 @@ public abstract class SharedDocument<T> extends Shared<T> {
     /** Returns whether the token is not limited to other parts. */
     boolean permits(String part) {
         return true;
+    }
+
+    boolean permitsSuggestions(String part) {
+        return false;
     }
 
     boolean locked() {

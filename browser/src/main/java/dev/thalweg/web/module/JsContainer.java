@@ -294,6 +294,11 @@ public class JsContainer {
         return container.canEdit(Js.text(part, "part"));
     }
 
+    @JSExport
+    public boolean canSuggest(JSObject part) {
+        return container.canSuggest(Js.text(part, "part"));
+    }
+
     /** Adds a listener, and returns a function that removes it. */
     @JSExport
     public JSObject onRejectedEdit(JSObject listener) {

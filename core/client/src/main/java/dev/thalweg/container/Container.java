@@ -444,6 +444,11 @@ public final class Container {
         return writable() && WriteScopes.allow(connection.scopes, part) && !initial.lacks(part);
     }
 
+    /** Returns whether the client may suggest changes to the strings of an initial object, as it may if it can edit that. */
+    public boolean canSuggest(String part) {
+        return writable() && WriteScopes.allowSuggesting(connection.scopes, part) && !initial.lacks(part);
+    }
+
     /** Adds a listener that receives the new value whenever {@link #readOnly} changes. */
     public Subscription onReadOnlyChanged(Listener<? super Boolean> listener) {
         return events.readOnly.add(listener);

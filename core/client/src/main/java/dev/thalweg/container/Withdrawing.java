@@ -172,7 +172,7 @@ final class Withdrawing {
 
     private boolean isForbidden(Channel channel) {
         String part = channel.key();
-        return part != null && !WriteScopes.allow(container.connection.scopes, part);
+        return part != null && !WriteScopes.allowSuggesting(container.connection.scopes, part);
     }
 
     /* These are a string's operations on intervals, and its empty groups. */

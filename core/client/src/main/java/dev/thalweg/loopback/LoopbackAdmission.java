@@ -15,6 +15,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.PartLimits;
+import dev.thalweg.rules.internal.SuggestionDecisions;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.sequencing.Ticket;
 import dev.thalweg.storage.SummaryStore;
@@ -104,15 +105,17 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             batch = replica(document, rules != null).prepare(messages);
             decision = Decision.of(batch.problem());
             if (decision instanceof Decision.Accept) {
-                decision = PartLimits.check(client.scopes(), messages, batch, null);
+                SuggestionDecisions suggestions = SuggestionDecisions.watch(batch);
+                decision = PartLimits.check(client, messages, batch, null);
                 if (decision instanceof Decision.Accept && rules != null) {
                     decision = rules.check(document.documentId, batch, client);
                 }
                 decision = decision.conclude(batch);
+                decision = suggestions == null ? decision : suggestions.conclude(decision);
             }
         } catch (ProtocolException e) {
             Decision unreadable = Decision.unreadable(e.getMessage());
-            decision = rules != null ? unreadable : PartLimits.check(client.scopes(), messages, null, unreadable);
+            decision = rules != null ? unreadable : PartLimits.check(client, messages, null, unreadable);
         } catch (RuntimeException | Error e) {
             // There is no log for the exception, and the author of the edit is the rule's developer.
             decision = Decision.failed(batch, "The edit could not be checked: " + e);

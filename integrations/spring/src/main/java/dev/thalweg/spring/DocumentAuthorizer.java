@@ -45,6 +45,16 @@ public interface DocumentAuthorizer {
     }
 
     /**
+     * Returns the parts of a service document in whose texts a {@link DocumentRole#VIEWER} may suggest changes. By default
+     * there are none. It is not called for editors, who may suggest in all parts.
+     *
+     * @return names of parts in the document's type
+     */
+    default Set<String> suggestibleParts(Authentication user, String documentId) {
+        return Set.of();
+    }
+
+    /**
      * Returns the authorities that rules get from {@code Edit.authorities()}; by default all of the user's. If the
      * application has rules, they are in the user's token, and other users do not see them. Each takes ten characters more
      * than its name, and a token has room for 2,000.

@@ -9,6 +9,7 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.rules.internal.SuggestionDecisions;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck;
@@ -184,7 +185,9 @@ final class Admission {
         Supplier<Decision> growth = size.mayExceed(edit)
                 && (limited(submission.client()) || context.replicas().summaries().reserved(key)) ? size.before(edit)
                         : null;
+        SuggestionDecisions suggestions = SuggestionDecisions.watch(edit);
         Decision decision = ask(submission, user).conclude(edit);
+        decision = suggestions == null ? decision : suggestions.conclude(decision);
         return growth != null && decision instanceof Decision.Accept ? growth.get() : decision;
     }
 

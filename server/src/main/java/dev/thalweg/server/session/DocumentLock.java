@@ -75,9 +75,9 @@ final class DocumentLock {
 
     /* A client that has connected before the lock still has its former scopes. */
     private boolean exceedsLock(List<String> scopes) {
-        return lock.except().isEmpty() || scopes.stream()
-                .anyMatch(scope -> scope.equals(Scopes.WRITE) || scope.startsWith(WriteScopes.PART)
-                        && !lock.except().contains(scope.substring(WriteScopes.PART.length())));
+        return lock.except().isEmpty() || Scopes.contain(scopes, Scopes.WRITE)
+                || scopes.stream().map(WriteScopes::part)
+                        .anyMatch(part -> part != null && !lock.except().contains(part));
     }
 
     /** Records that an edit has been sequenced. */

@@ -3,6 +3,7 @@ package dev.thalweg.rules.internal;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.rules.Change;
@@ -22,8 +23,13 @@ public final class BatchChanges {
     /** What has happened in the data structure of a part itself, as opposed to those behind its handles. */
     record Written(String name, SharedObject<?, ?> object, Findings found) {}
 
-    /** The author must be permitted to edit a part, or else its alternative. */
-    private record Need(String part, @Nullable String alternative) {}
+    /**
+     * The author must be permitted to edit a part, or else its alternative.
+     *
+     * @param part empty if it is unknown
+     * @param text the sequence of a string, if the part is needed only for edits of that; these may be suggestions
+     */
+    record Need(String part, @Nullable String alternative, @Nullable Sequence text) {}
 
     /** The nodes of a part that is a tree, and the places in it of the handles whose structures have changed. */
     static final class Tree {
@@ -61,20 +67,19 @@ public final class BatchChanges {
     }
 
     /**
-     * Returns a part that the author needs but may not edit, or null if there is none. The author needs the parts with an
-     * operation, even if it has had no effect, and those of the structures whose handles were stored. For an interval
-     * that belongs to a part of its own, either that part or those of its string suffice.
-     *
-     * @return an empty name for an unknown part
+     * Returns what the author needs but may not edit. The author needs the parts with an operation, even if it has had
+     * no effect, and those of the structures whose handles were stored. For an interval that belongs to a part of its
+     * own, either that part or those of its string suffice.
      */
-    public @Nullable String forbiddenPart(Predicate<String> permitted) {
+    List<Need> unmet(Predicate<String> permitted) {
+        List<Need> unmet = new ArrayList<>(0);
         for (Need need : needs) {
             if ((need.part.isEmpty() || !permitted.test(need.part))
                     && (need.alternative == null || !permitted.test(need.alternative))) {
-                return need.alternative == null ? need.part : need.alternative;
+                unmet.add(need);
             }
         }
-        return null;
+        return unmet;
     }
 
     /**
@@ -93,7 +98,12 @@ public final class BatchChanges {
 
     /** Notes that the author must be permitted to edit a part, or else its alternative. */
     void require(String part, @Nullable String alternative) {
-        needs.add(new Need(part, alternative));
+        needs.add(new Need(part, alternative, null));
+    }
+
+    /** Notes that the author must be permitted to edit a part, unless the edits of a string in it are suggestions. */
+    void requireForText(String part, Sequence text) {
+        needs.add(new Need(part, null, text));
     }
 
     /** Adds a change of a structure at one of its places. */

@@ -6,6 +6,7 @@ import dev.thalweg.container.Resolved;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -36,6 +37,7 @@ public final class ChangeRecorder implements Replica.Observer {
     private static final Location UNKNOWN = new Location("", List.of(), false);
 
     final HandleIndex index = new HandleIndex();
+    final SuggestionAuthors suggestions = new SuggestionAuthors();
     private final Replica replica;
     private final Container container;
     private final Map<SharedObject<?, ?>, Structure> structures = new HashMap<>();
@@ -357,10 +359,14 @@ public final class ChangeRecorder implements Replica.Observer {
 
     private void add(Structure structure, Location location, Findings found) {
         if (found.needsOwnPart()) {
-            current.require(location.part(), null);
-        } else {
-            found.intervalOwners.forEach(owner -> current.require(location.part(), owner));
+            Sequence text = location.fresh() || found.ownIntervals ? null : EditedStrings.of(structure.object);
+            if (text == null) {
+                current.require(location.part(), null);
+            } else {
+                current.requireForText(location.part(), text);
+            }
         }
+        found.intervalOwners.forEach(owner -> current.require(location.part(), owner));
         boolean outermost = current.withoutRepetitions && structure.object instanceof SharedTree;
         for (Findings.Local change : outermost ? found.outermost() : found.changes) {
             String owner = change.kind() == Change.Kind.INTERVAL ? intervalOwner(change.path().get(0)) : null;

@@ -42,6 +42,8 @@ final class Findings implements ChangeSink {
     final List<Placed> placed = new ArrayList<>(0);
     /** The parts whose intervals the operations on this string have edited, even without an effect. */
     final List<String> intervalOwners = new ArrayList<>(0);
+    /** Whether an operation has edited an interval that belongs to the part of this string. */
+    boolean ownIntervals;
     /** The number of operations. */
     int operations;
     /** The number of operations that are placeholders, or edit intervals that belong to a part of their own. */

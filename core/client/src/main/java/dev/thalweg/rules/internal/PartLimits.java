@@ -2,16 +2,25 @@ package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.dds.sequence.internal.Inspector;
+import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects the batches of a token that is limited to parts, unless they are known to change only these parts. */
+/**
+ * Rejects the batches of a token that is limited to parts, unless they are known to change only these parts. Where it may
+ * only suggest, they must be suggestions of its user.
+ */
 public final class PartLimits {
     /* Edits of structures, and what they refer to. The other operations concern the whole document. */
     private static final Set<String> OPERATIONS = Set.of("component", "attach", "blobAttach", "idAllocation");
@@ -21,12 +30,13 @@ public final class PartLimits {
     /**
      * Decides on a batch, and may apply it.
      *
-     * @param scopes     those that its author was granted
+     * @param author     has the user and the granted scopes
      * @param edit       null if it has no operations or cannot be read
      * @param unreadable the decision if it cannot be read, otherwise null
      */
-    public static Decision check(List<String> scopes, List<SequencedMessage> messages, Replica.@Nullable Batch edit,
+    public static Decision check(Client author, List<SequencedMessage> messages, Replica.@Nullable Batch edit,
             @Nullable Decision unreadable) {
+        List<String> scopes = author.scopes();
         if (Scopes.contain(scopes, Scopes.WRITE)) {
             return Decision.ACCEPT;
         }
@@ -42,15 +52,73 @@ public final class PartLimits {
             if (!OPERATIONS.contains(operation.type()) && !addsPermittedPart(operation, scopes)) {
                 return needsAll(operation.type().equals("alias") ? "add parts" : "change the whole document");
             }
+            boolean creates = operation.type().equals("attach")
+                    || operation.type().equals("component") && operation.path() == null;
+            if (creates && !hasScope(scopes, WriteScopes.PART)) {
+                return needsSuggestion("A token that may only suggest cannot create data structures");
+            }
         }
-        BatchChanges changes = ChangeRecorder.apply(edit);
+        Map<Sequence, SuggestedEdits> suggested = new HashMap<>(2);
+        BatchChanges changes = hasScope(scopes, WriteScopes.SUGGEST) ? apply(edit, author, suggested)
+                : ChangeRecorder.apply(edit);
         if (changes.refusal() != null) {
             return needsAll("make this edit: " + changes.refusal());
         }
-        String part = changes.forbiddenPart(name -> WriteScopes.allow(scopes, name));
-        if (part == null) {
-            return Decision.ACCEPT;
+        for (BatchChanges.Need need : changes.unmet(name -> WriteScopes.allow(scopes, name))) {
+            String part = need.alternative() == null ? need.part() : need.alternative();
+            if (part.isEmpty() || !WriteScopes.allowSuggesting(scopes, part)) {
+                return forbidden(part, scopes);
+            }
+            SuggestedEdits edits = need.text() == null ? null : suggested.get(need.text());
+            String reason = edits == null ? "this edit changes something other than a text"
+                    : edits.refusal(ChangeRecorder.of(edit.replica()).suggestions);
+            if (reason != null) {
+                return needsSuggestion("You may only suggest changes to the part '" + part + "': " + reason);
+            }
         }
+        return Decision.ACCEPT;
+    }
+
+    /* Applies a batch, and adds what it does to each string to a map. */
+    private static BatchChanges apply(Replica.Batch edit, Client author, Map<Sequence, SuggestedEdits> suggested) {
+        if (edit.applied()) {
+            throw new IllegalStateException("the batch was applied before its suggestions were checked");
+        }
+        Map<Sequence, @Nullable Inspector> replaced = new HashMap<>(2);
+        try {
+            for (Replica.Operation operation : edit.operations()) {
+                Sequence text = EditedStrings.of(edit.replica(), operation);
+                if (text != null && !suggested.containsKey(text)) {
+                    SuggestedEdits edits = new SuggestedEdits(author.user());
+                    Inspector other = text.inspector;
+                    suggested.put(text, edits);
+                    replaced.put(text, other);
+                    text.inspector = other == null ? edits : (next, runs) -> {
+                        other.inspect(next, runs);
+                        edits.inspect(next, runs);
+                    };
+                }
+            }
+            return ChangeRecorder.apply(edit);
+        } finally {
+            replaced.forEach((text, other) -> text.inspector = other);
+        }
+    }
+
+    private static boolean hasScope(List<String> scopes, String prefix) {
+        for (String scope : scopes) {
+            if (scope.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Decision needsSuggestion(String reason) {
+        return new Decision.Reject(new Rejection(reason, null, Rejection.SUGGESTION_REQUIRED));
+    }
+
+    private static Decision forbidden(String part, List<String> scopes) {
         return part.isEmpty() ? needsAll("edit a data structure that belongs to no known part")
                 : new Decision.Reject(Scopes.contain(scopes, WriteScopes.LOCKED) ? "The part '" + part + "' is locked"
                         : "You may not edit the part '" + part + "'");

@@ -7,8 +7,10 @@ import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.dds.tree.internal.TreeChanges;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import java.util.List;
@@ -101,6 +103,10 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
     @Override
     public void stored(Object place, JsonValue value, int times, Supplier<List<String>> path) {
         recorder.index.stored(this, place, value, times, path);
+        // The place of an interval's properties is a list.
+        if (object instanceof SharedString && place instanceof String && value instanceof JsonObject attributes) {
+            recorder.suggestions.count(attributes, times);
+        }
     }
 
     @Override
@@ -137,6 +143,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
         }
         String label = describer.intervalLabel(operation);
         String owner = label == null ? null : recorder.intervalOwner(label);
+        all.ownIntervals |= label != null && owner == null;
         if (owner != null && !all.intervalOwners.contains(owner)) {
             all.intervalOwners.add(owner);
         }

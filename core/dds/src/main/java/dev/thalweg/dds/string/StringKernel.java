@@ -12,6 +12,7 @@ import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
+import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -37,7 +38,8 @@ final class StringKernel
         Kernel<StringOperation, StringEvent>,
         PositionalKernel,
         EarlierView.Source,
-        Describer.Source {
+        Describer.Source,
+        Inspector.Source {
     final EventQueue events = new EventQueue();
     final Sequence sequence;
     final Intervals intervals;
@@ -420,6 +422,11 @@ final class StringKernel
     @Override
     public Describer describe(SharedObject<?, ?> object, ChangeSink sink) {
         return new StringChanges(this, (SharedString) object, sink);
+    }
+
+    @Override
+    public Sequence sequence() {
+        return sequence;
     }
 
     @Override

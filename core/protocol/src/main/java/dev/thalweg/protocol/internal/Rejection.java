@@ -16,6 +16,10 @@ public record Rejection(String reason, @Nullable String field, @Nullable String 
     public static final String UNREADABLE_VALUE = "unreadable-value";
     /** The code for a batch that exceeds the service's limit. */
     public static final String TOO_LARGE = "batch-too-large";
+    /** The code for an edit that is no suggestion of its author, who may only suggest. */
+    public static final String SUGGESTION_REQUIRED = "suggestion-required";
+    /** The code for accepting or declining a suggestion that another user has decided or changed meanwhile. */
+    public static final String SUGGESTION_DECIDED = "suggestion-decided";
 
     /** Returns one that has only a reason. */
     public static Rejection of(String reason) {

@@ -4,11 +4,14 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The scopes that tell a client what it may edit. They are specified in {@code wire.md}. */
 public final class WriteScopes {
     /** The prefix of a scope that allows editing one part of a document. The name of the part follows unchanged. */
     public static final String PART = "part:write:";
+    /** The prefix of a scope that allows only suggestions in the strings of one part. */
+    public static final String SUGGEST = "part:suggest:";
     /** Allows adding the parts that a client may edit. In a locked document, it stands for {@code doc:write}. */
     public static final String ADD = "part:add";
     /** In the claims that the service sends to a client: the document is locked. It has no meaning in a token. */
@@ -16,10 +19,10 @@ public final class WriteScopes {
 
     private WriteScopes() {}
 
-    /** Returns whether scopes allow editing the whole document or at least one part. */
+    /** Returns whether scopes allow editing the whole document, or editing or suggesting in at least one part. */
     public static boolean allowAny(List<String> scopes) {
         for (String scope : scopes) {
-            if (scope.equals(Scopes.WRITE) || scope.startsWith(PART)) {
+            if (scope.equals(Scopes.WRITE) || scope.startsWith(PART) || scope.startsWith(SUGGEST)) {
                 return true;
             }
         }
@@ -29,6 +32,17 @@ public final class WriteScopes {
     /** Returns whether scopes allow editing a part. */
     public static boolean allow(List<String> scopes, String part) {
         return Scopes.contain(scopes, Scopes.WRITE) || Scopes.contain(scopes, PART + part);
+    }
+
+    /** Returns whether scopes allow suggestions in a part. Those that allow editing it do. */
+    public static boolean allowSuggesting(List<String> scopes, String part) {
+        return allow(scopes, part) || Scopes.contain(scopes, SUGGEST + part);
+    }
+
+    /** Returns the part that a scope allows editing or suggesting in, or null if it is no such scope. */
+    public static @Nullable String part(String scope) {
+        return scope.startsWith(PART) ? scope.substring(PART.length())
+                : scope.startsWith(SUGGEST) ? scope.substring(SUGGEST.length()) : null;
     }
 
     /** Returns whether scopes allow adding a part. */
@@ -47,6 +61,8 @@ public final class WriteScopes {
         for (String part : except) {
             if (allow(claims.scopes(), part)) {
                 scopes.add(PART + part);
+            } else if (allowSuggesting(claims.scopes(), part)) {
+                scopes.add(SUGGEST + part);
             }
         }
         if (!except.isEmpty() && claims.allows(Scopes.WRITE)) {

@@ -15,9 +15,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
@@ -96,9 +96,7 @@ public final class DocumentTokens {
         }
         TokenIssuer limited = issuer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
         List<String> scopes = new ArrayList<>(switch (role) {
-            case VIEWER -> Stream.concat(Stream.of(Scopes.READ),
-                    authorizer.writableParts(user, documentId).stream().sorted().map(part -> WriteScopes.PART + part))
-                    .toList();
+            case VIEWER -> viewerScopes(authorizer, user, documentId);
             case EDITOR -> Scopes.ALL;
         });
         authorizer.historySince(user, documentId)
@@ -109,6 +107,14 @@ public final class DocumentTokens {
         String token = limited.sign(documentId, claim, scopes);
         issued.increment();
         return token;
+    }
+
+    private static List<String> viewerScopes(DocumentAuthorizer authorizer, Authentication user, String documentId) {
+        List<String> scopes = new ArrayList<>(List.of(Scopes.READ));
+        new TreeSet<>(authorizer.writableParts(user, documentId)).forEach(part -> scopes.add(WriteScopes.PART + part));
+        new TreeSet<>(authorizer.suggestibleParts(user, documentId))
+                .forEach(part -> scopes.add(WriteScopes.SUGGEST + part));
+        return scopes;
     }
 
     private Refusal refusal(int status, String message) {

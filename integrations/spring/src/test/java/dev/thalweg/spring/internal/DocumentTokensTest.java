@@ -87,12 +87,17 @@ class DocumentTokensTest {
             }
 
             @Override
+            public Set<String> suggestibleParts(Authentication user, String documentId) {
+                return Set.of("terms");
+            }
+
+            @Override
             public Optional<Instant> historySince(Authentication user, String documentId) {
                 return Optional.of(Instant.ofEpochMilli(86_400_500));
             }
         }).issue(user("ada"), "plan");
         assertThat(TestApplication.claims(token).array("scopes").strings()).containsExactly("doc:read",
-                "part:write:comments", "history:since:86400");
+                "part:write:comments", "part:suggest:terms", "history:since:86400");
     }
 
     @Test

@@ -40,7 +40,7 @@ public final class Replicas {
     private final long memory;
     private final Loads loads;
     private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
-            .check(batch.client().scopes(), batch.messages(), batch.edit(), batch.unreadable())));
+            .check(batch.client(), batch.messages(), batch.edit(), batch.unreadable())));
     private final SummaryControl summaries = new SummaryControl();
     private final CollectionControl collection;
     private final AtomicLong incomplete = new AtomicLong();

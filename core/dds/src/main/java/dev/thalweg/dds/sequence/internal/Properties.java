@@ -45,7 +45,7 @@ public final class Properties {
      * Returns properties after an annotation. An adjustment adds its {@code delta} to the value, or to 0 if that is no
      * number, and limits the sum to its {@code max} and {@code min}.
      */
-    static JsonObject apply(JsonObject properties, SequenceEdit.Annotate annotate) {
+    public static JsonObject apply(JsonObject properties, SequenceEdit.Annotate annotate) {
         JsonObject result = set(properties, annotate.values());
         JsonObject adjustments = annotate.adjustments();
         for (int i = 0; i < adjustments.size(); i++) {

@@ -63,6 +63,11 @@ public final class Run extends Item {
         return properties;
     }
 
+    /** Returns whether this is a tombstone. */
+    public boolean removed() {
+        return removals != null;
+    }
+
     /** Returns whether the insertion has not been sequenced yet. */
     boolean pending() {
         return insertion.pending();

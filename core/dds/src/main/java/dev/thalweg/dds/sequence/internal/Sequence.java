@@ -41,6 +41,8 @@ public final class Sequence {
     /** The newest sequence number and the order of the newest pending stamp at {@link Reordering#mark}. */
     int markedAt;
     int markedOrder;
+    /** Set by a service while it checks a batch. */
+    public @Nullable Inspector inspector;
     private SequenceObserver observer;
     private final Positions positions = new Positions(this);
     private final List<Run> selection = new ArrayList<>();
@@ -151,6 +153,7 @@ public final class Sequence {
         Stamp stamp = new Stamp(edit, reference);
         if (edit instanceof SequenceEdit.Insert insert) {
             Run left = unitBefore(insert.position(), view);
+            inspect(edit);
             window.add(stamp, sender, reference, sequenceNumber);
             Run run = newRun(insert, stamp);
             place(run, left);
@@ -170,6 +173,7 @@ public final class Sequence {
         }
         stamp.sequenceNumber = sequenceNumber;
         select(edit, view, stamp);
+        inspect(edit);
         window.add(stamp, sender, reference, sequenceNumber);
         if (tracked != null) {
             tracked.findGap(selection);
@@ -185,6 +189,12 @@ public final class Sequence {
             }
         }
         finishSelection(stamp);
+    }
+
+    private void inspect(SequenceEdit edit) {
+        if (inspector != null) {
+            inspector.inspect(edit, selection);
+        }
     }
 
     /**

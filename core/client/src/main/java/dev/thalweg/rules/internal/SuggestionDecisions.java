@@ -1,0 +1,81 @@
+package dev.thalweg.rules.internal;
+
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.dds.sequence.internal.Properties;
+import dev.thalweg.dds.sequence.internal.Run;
+import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects a batch that accepts or declines a suggestion which its characters no longer have, whatever the token is.
+ * Otherwise, if one user accepts a replacement while another declines it, the old and the new words would both be removed.
+ */
+public final class SuggestionDecisions {
+    private final List<Sequence> strings = new ArrayList<>(1);
+    private boolean outdated;
+
+    private SuggestionDecisions() {}
+
+    /** Starts to watch a batch that has not been applied, or returns null if it decides on no suggestion. */
+    public static @Nullable SuggestionDecisions watch(Replica.Batch batch) {
+        SuggestionDecisions decisions = null;
+        for (Replica.Operation operation : batch.operations()) {
+            Sequence string = decides(operation.edit()) ? EditedStrings.of(batch.replica(), operation) : null;
+            if (string != null) {
+                decisions = decisions == null ? new SuggestionDecisions() : decisions;
+                decisions.strings.add(string);
+                string.inspector = decisions::inspect;
+            }
+        }
+        return decisions;
+    }
+
+    private static boolean decides(@Nullable JsonValue operation) {
+        if (!(operation instanceof JsonObject edit)) {
+            return false;
+        }
+        if (edit.get("ops") instanceof JsonArray group) {
+            for (int i = 0; i < group.size(); i++) {
+                if (decides(group.get(i))) {
+                    return true;
+                }
+            }
+        }
+        return edit.get("props") instanceof JsonObject values && values.has(SuggestionKeys.DECIDED);
+    }
+
+    private void inspect(SequenceEdit edit, List<Run> runs) {
+        if (edit instanceof SequenceEdit.Annotate annotate
+                && annotate.values().get(SuggestionKeys.DECIDED) instanceof JsonString id) {
+            for (Run run : runs) {
+                // The undo of a decision sets the tag and the id in one edit.
+                outdated |= run.removed()
+                        || !SuggestionKeys.hasTag(Properties.apply(run.properties(), annotate), id.value());
+            }
+        }
+    }
+
+    /**
+     * Ends the watch, and returns the decision on the batch.
+     *
+     * @param others that of the other checks, after {@link Decision#conclude}
+     */
+    public Decision conclude(Decision others) {
+        strings.forEach(string -> string.inspector = null);
+        // This reason also explains why another check has rejected the batch.
+        return outdated && (others instanceof Decision.Accept || others instanceof Decision.Reject)
+                ? new Decision.Reject(new Rejection("The suggestion was decided or changed in the meantime", null,
+                        Rejection.SUGGESTION_DECIDED))
+                : others;
+    }
+}
