@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Restore;
@@ -17,14 +18,17 @@ final class IncomingRestores {
     String userId;
     private final Container container;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final Listener<Runnable> whenCaughtUp;
     private boolean wasCaughtUp;
 
     IncomingRestores(Container container) {
         this.container = container;
+        whenCaughtUp = task -> container.inbound.afterMessage(() -> run(task));
     }
 
     /** Called before an operation of another client is applied. */
     void receiving(SharedObject<?, ?> object, OperationContext context) {
+        ChannelDriver.restores(object).whenCaughtUp = whenCaughtUp;
         Quorum.Member sender = container.quorum.member(context.clientId());
         if (sender != null && RestoreClient.is(sender.client())) {
             ChannelDriver.restores(object).receiving(new Author(sender.client()), context);
@@ -77,7 +81,7 @@ final class IncomingRestores {
 
         @Override
         public void whenCaughtUp(Runnable task) {
-            container.inbound.afterMessage(() -> run(task));
+            whenCaughtUp.on(task);
         }
     }
 }

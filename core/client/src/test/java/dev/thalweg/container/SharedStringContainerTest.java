@@ -178,9 +178,9 @@ class SharedStringContainerTest {
     @Test
     void undoSkipsWhatOthersHaveChangedToo() {
         UndoRedoStackManager undo = undoFor("one two");
+        his.removeText(3, 7);
         hers.annotateRange(0, 3, BOLD);
         hers.removeText(3, 7);
-        his.removeText(3, 7);
         assertSettlesAs("one");
         his.annotateRange(0, 1, JsonObject.of("bold", JsonValue.of("very")));
         rig.service.settle();

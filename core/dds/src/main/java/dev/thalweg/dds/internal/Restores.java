@@ -20,9 +20,12 @@ public final class Restores {
     public boolean repairing;
     /**
      * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
-     * otherwise 0. A store keeps it, so that the edit can be repaired after the document has been opened again.
+     * otherwise 0. In a string or a matrix, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it, so
+     * that the edit can be repaired after the document has been opened again.
      */
     public int undoes;
+    /** Does what {@link Restore.Author#whenCaughtUp} does. A container sets it before it applies a remote operation. */
+    public Listener<Runnable> whenCaughtUp = task -> {};
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
 

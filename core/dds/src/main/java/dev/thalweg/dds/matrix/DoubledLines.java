@@ -1,7 +1,9 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.sequence.internal.DoubledRange;
+import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the rows and columns that both an undo of this client and a concurrent restore have brought back. Two lines are the
- * same if they are in the same gap, and were inserted with the same values.
+ * same if they are in the same gap, and were inserted with the same values. It also removes superseded copies.
  */
 final class DoubledLines {
     /* Empty lines take no memory, so that a range can have any number. Larger ranges are left alone. */
@@ -80,9 +82,14 @@ final class DoubledLines {
                 restored.add(insert.content());
             }
         }
+        repairLater(matrix);
+    }
+
+    /** Repairs the matrix once this client has caught up. */
+    void repairLater(SharedMatrix matrix) {
         if (!waiting) {
             waiting = true;
-            restore.author.whenCaughtUp(() -> repair(matrix));
+            ChannelDriver.restores(matrix).whenCaughtUp.on(() -> repair(matrix));
         }
     }
 
@@ -101,6 +108,9 @@ final class DoubledLines {
         Revertible edits = new Revertible(matrix);
         matrix.withoutListeners(() -> {
             try {
+                for (Axis axis : List.of(kernel.rows, kernel.columns)) {
+                    axis.sequence.superseded.remove(run -> !hasNewWrites(run), edit -> edits.edit(axis, edit));
+                }
                 kernel.rows.sequence.reinsertions.repair(ranges::add,
                         () -> kernel.columns.sequence.reinsertions.repair(ranges::add,
                                 () -> new Merge(ranges).apply(edits)));
@@ -109,6 +119,18 @@ final class DoubledLines {
                 edits.discard();
             }
         });
+    }
+
+    /* The writes that were pending when a copy was superseded return to their author. Later ones would be lost. */
+    private boolean hasNewWrites(Run copy) {
+        boolean[] found = {false};
+        for (Line line : ((Lines) copy.content()).written(copy.start(), copy.start() + copy.length())) {
+            kernel.cells.forEach(line, (crossing, content) -> {
+                Write write = content instanceof Cell cell ? cell.newest : null;
+                found[0] |= write != null && write.value != null && !write.copies && !write.deleted;
+            });
+        }
+        return found[0];
     }
 
     private static Lines linesOf(DoubledRange.Span span, int offset) {

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.sequence.internal.SupersededCopies;
 import org.jspecify.annotations.Nullable;
 
 /** A row or column in which a cell has been written. Other rows and columns are only counted. */
@@ -24,6 +25,11 @@ final class Line {
 
     boolean forgotten() {
         return number < 0;
+    }
+
+    /** Returns whether an undo has inserted it in the place of a line that another client had removed first. */
+    boolean isSuperseded() {
+        return SupersededCopies.contains(lines, index);
     }
 
     /** Returns the position that this client shows, or -1 if the line is removed. */

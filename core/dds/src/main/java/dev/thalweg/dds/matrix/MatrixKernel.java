@@ -168,6 +168,7 @@ final class MatrixKernel
         Cells.open(write.row, write.column).add(write);
         operation.write = write;
         write.restores = operation.restores;
+        write.copies = write.restores != null || undoes > 0;
         if (undoes > 0) {
             doubled.stored(write);
         }
@@ -236,6 +237,9 @@ final class MatrixKernel
         }
         if (restore != null && matrix != null) {
             doubled.received(restore, operation, context.sequenceNumber(), matrix);
+        }
+        if (matrix != null && (rows.sequence.superseded.isWaiting() || columns.sequence.superseded.isWaiting())) {
+            doubled.repairLater(matrix);
         }
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());
@@ -372,7 +376,8 @@ final class MatrixKernel
             Write write = ((MatrixOperation) operation).write;
             // The view in which it was made ignores this client's later removals.
             if (write != null && write.value != null && !write.deleted
-                    && (isRemoved(write.row, write.afterRows) || isRemoved(write.column, write.afterColumns))) {
+                    && (isRemoved(write.row, write.afterRows) || isRemoved(write.column, write.afterColumns)
+                            || !write.copies && (write.row.isSuperseded() || write.column.isSuperseded()))) {
                 write.deleted = true;
                 // An undo of the removal inserts other lines.
                 found.accept(operation, () -> true);

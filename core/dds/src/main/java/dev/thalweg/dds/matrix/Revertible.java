@@ -48,8 +48,8 @@ public final class Revertible {
 
     /**
      * Submits operations that revert what is left. They remove the inserted rows and columns that still exist, insert
-     * copies of removed ones with their latest values, and put back the values of cells that still exist. Call it only
-     * once, unless the new operations are rolled back.
+     * copies of removed ones with their latest values unless another client has removed them first, and put back the
+     * values of cells that still exist. Call it only once, unless the new operations are rolled back.
      *
      * @return the new operations, or null if nothing was left to revert, for example because a restore has reverted it
      * @throws IllegalStateException if the channel does not accept edits
@@ -59,7 +59,7 @@ public final class Revertible {
             return null;
         }
         Revertible redo = new Revertible(matrix);
-        redo.undoes = undoable.lastAcknowledged();
+        redo.undoes = undoable.start();
         matrix.withoutListeners(() -> {
             for (int i = changes.size() - 1; i >= 0; i--) {
                 switch (changes.get(i)) {

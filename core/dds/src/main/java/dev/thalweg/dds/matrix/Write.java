@@ -22,6 +22,8 @@ final class Write {
     boolean unsent;
     /** Whether it has been found that another client has removed its row or column. */
     boolean deleted;
+    /** Whether it is a part of an undo, which may come from a store. */
+    boolean copies;
     /** The neighbours among the writes to its cell. */
     @Nullable
     Write older;

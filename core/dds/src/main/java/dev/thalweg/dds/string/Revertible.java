@@ -31,7 +31,7 @@ public final class Revertible {
 
     /**
      * Submits one operation that reverts what is left of this one. It removes the inserted text that still exists,
-     * inserts a copy of the removed text unless another client has removed it too, and restores the properties that
+     * inserts a copy of the removed text unless another client has removed it first, and restores the properties that
      * have not been changed since. Call it only once, unless the new operation is rolled back.
      *
      * @return the new operation, or null if nothing was left to revert, for example because a restore has reverted it

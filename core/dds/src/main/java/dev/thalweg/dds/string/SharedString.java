@@ -345,7 +345,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
         boolean empty = operation.edits.isEmpty() && operation.interval == null;
-        ChannelDriver.restores(this).undoing(revertible.undoable().lastAcknowledged(), () -> send(operation));
+        ChannelDriver.restores(this).undoing(revertible.undoable().start(), () -> send(operation));
         return empty ? null : redo;
     }
 
@@ -356,7 +356,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         }
     }
 
-    /** Merges the text that both an undo and a concurrent restore have brought back. Intervals follow their text. */
+    /** Removes the superseded copies of undos, and merges the others with a restore's. Intervals follow their text. */
     void mergeDoubledText() {
         List<Runnable> moves = new ArrayList<>();
         for (String label : getIntervalCollectionLabels()) {

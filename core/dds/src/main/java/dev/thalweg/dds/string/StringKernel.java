@@ -182,6 +182,7 @@ final class StringKernel
     void mergeDoubledText(StringOperation operation) {
         merging = false;
         Tracked.Editor editor = editorOf(operation);
+        sequence.superseded.remove(run -> true, editor);
         sequence.reinsertions.repair(range -> range.mergeText(editor), () -> {});
     }
 
@@ -227,10 +228,10 @@ final class StringKernel
     private void received(OperationContext context) {
         SharedString owner = string;
         Restore restore = owner == null ? null : ChannelDriver.restores(owner).by(context.clientId());
-        if (owner != null && restore != null && sequence.reinsertions.received(restore, context.sequenceNumber())
-                && !merging) {
+        boolean doubled = restore != null && sequence.reinsertions.received(restore, context.sequenceNumber());
+        if (owner != null && (doubled || sequence.superseded.isWaiting()) && !merging) {
             merging = true;
-            restore.author.whenCaughtUp(owner::mergeDoubledText);
+            ChannelDriver.restores(owner).whenCaughtUp.on(owner::mergeDoubledText);
         }
     }
 

@@ -44,7 +44,7 @@ public final class Reinsertions {
 
     void add(Run tombstone, Stamp copy) {
         forgetExpired();
-        tombstone.copied = true;
+        tombstone.copy = new SupersededCopies.Copy(copy, -tombstone.start);
         Stamp removal = tombstone.firstRemoval();
         if (removal != null && !copy.expired) {
             origins.put(copy, new Origin(tombstone.insertion, removal));
@@ -54,13 +54,16 @@ public final class Reinsertions {
     /**
      * Notes an edit of an undo that comes from a store.
      *
-     * @param removedAt the sequence number of the edit that it undoes
+     * @param removedAt see {@link dev.thalweg.dds.internal.Restores#undoes}
      */
     public void addStored(Stamp edit, int removedAt) {
         if (edit.edit instanceof SequenceEdit.Insert) {
             Stamp removal = new Stamp(null, 0);
             removal.sequenceNumber = removedAt;
             origins.put(edit, new Origin(null, removal));
+            if (edit.size() > 0) {
+                sequence.superseded.findOriginals(edit, removedAt);
+            }
         }
     }
 
@@ -164,7 +167,7 @@ public final class Reinsertions {
         }
         try {
             List<Run> copies = found.own.inOrder();
-            copies.removeIf(run -> run.copied);
+            copies.removeIf(run -> run.copy != null);
             Set<Run> remaining = new HashSet<>(copies);
             for (Run run : copies) {
                 if (remaining.contains(run)) {

@@ -27,9 +27,12 @@ public final class Run extends Item {
     Tracked.@Nullable Tag tags;
     @Nullable
     List<Anchor> anchors;
+    /** Whether the first sequenced removal is one that this client cannot undo. */
     boolean removedByOthers;
-    /** Whether an undo has inserted a copy of this tombstone. */
-    boolean copied;
+    /** Whether it is one of the {@link SupersededCopies}. */
+    boolean superseded;
+    /** What an undo has inserted in the place of this tombstone. */
+    SupersededCopies.@Nullable Copy copy;
     /** Temporary state while an acknowledgement compares two sets of runs. */
     byte mark;
 
@@ -122,7 +125,8 @@ public final class Run extends Item {
         rest.sequencedProperties = sequencedProperties;
         rest.tags = tags;
         rest.removedByOthers = removedByOthers;
-        rest.copied = copied;
+        rest.superseded = superseded;
+        rest.copy = copy;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

@@ -30,6 +30,8 @@ public final class Sequence {
     final Markers markers = new Markers();
     /** The units that recent undos have brought back. */
     public final Reinsertions reinsertions = new Reinsertions(this);
+    /** Those of them that another client had removed first. */
+    public final SupersededCopies superseded = new SupersededCopies(this);
     final Compaction compaction;
     final ArrayDeque<Stamp> pending = new ArrayDeque<>();
     /** The number of edits that were sent for the pending stamps. */
@@ -182,10 +184,16 @@ public final class Sequence {
             Run run = selection.get(i);
             JsonObject before = run.properties;
             Tracked recording = run.shown > 0 ? tracked : null;
-            run.removedByOthers |= recording == null && !(edit instanceof SequenceEdit.Annotate);
+            run.removedByOthers |= recording == null && !(edit instanceof SequenceEdit.Annotate)
+                    && run.removedAt() == Stamp.PENDING;
             stamp(run, stamp);
             if (recording != null) {
                 recording.tag(run, before);
+            }
+        }
+        for (int i = 0; i < selection.size() && !pending.isEmpty(); i++) {
+            if (selection.get(i).removedByOthers) {
+                superseded.supersede(selection.get(i));
             }
         }
         finishSelection(stamp);
