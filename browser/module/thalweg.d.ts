@@ -455,6 +455,7 @@ export class ThalwegClient {
     /**
      * Permanently erases the history before a point, by default the latest one, with the earlier named versions and all
      * that had been deleted by then. This needs the scope `doc:manage`. After the status 503, repeat the request.
+     * The status 409 means that later edits change or repeat deleted content; the message names the first point that erases it.
      */
     eraseHistory(id: string, options?: WaitOptions & { readonly sequenceNumber?: number | undefined }): Promise<ErasureResult>;
     /** Gives a document, or only some of its `parts`, the content that it had at a point. That is one edit by this user. */

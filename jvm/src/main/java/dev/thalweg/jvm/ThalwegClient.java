@@ -514,7 +514,8 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * Permanently erases the history of a document before a point, with the earlier named versions and all that had been
      * deleted by then. Its clients reconnect. This needs the scope {@code doc:manage}.
      *
-     * @return fails with a {@link ServiceException}. After the code 503, repeat the request
+     * @return fails with a {@link ServiceException}. After the code 503, repeat the request. The code 409 means that later
+     *         edits change or repeat deleted content; the message names the first point that erases it
      */
     public CompletableFuture<ErasureResult> eraseHistory(String id, int sequenceNumber) {
         return documents.history(HistoryRequest.ERASE, id, JsonObject.builder().put("sequenceNumber", sequenceNumber),

@@ -6,13 +6,19 @@ import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Removes the past from the container of a temporary replica. */
@@ -20,7 +26,11 @@ final class ContainerPast implements ReplicaPast {
     private final ContainerReplica replica;
     private final Container container;
     private final ChunkReassembler chunks = new ChunkReassembler();
+    /* For what can be the id of a structure, the last followed operation that has edited it. */
+    private final Map<String, Integer> edited = new HashMap<>();
+    private final List<RepeatedContent> repetitions = new ArrayList<>();
     private @Nullable References references;
+    private boolean following;
 
     ContainerPast(ContainerReplica replica) {
         this.replica = replica;
@@ -51,6 +61,41 @@ final class ContainerPast implements ReplicaPast {
 
     @Override
     public void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException {
+        read(message, operation -> Garbage.uses(operation, references()::reach));
+    }
+
+    @Override
+    public void follow(SequencedMessage message) throws ProtocolException {
+        References atPoint = references();
+        for (Channel channel : following ? List.<Channel>of() : container.stores.channels()) {
+            PositionalKernel kernel = ChannelDriver.positional(channel.object());
+            RepeatedContent watched = kernel == null ? null : kernel.watchRepetitions();
+            if (watched != null) {
+                repetitions.add(watched);
+            }
+        }
+        following = true;
+        read(message, operation -> {
+            References.mentions(Garbage.target(operation), id -> edited.put(id, message.sequenceNumber()));
+            Garbage.refers(operation, atPoint::reach);
+        });
+        var unused = replica.apply(message);
+        repetitions.forEach(each -> each.applied(message.sequenceNumber()));
+    }
+
+    @Override
+    public int lastUseOfDeleted() {
+        int last = 0;
+        for (String id : unreferenced()) {
+            last = Math.max(last, edited.getOrDefault(id, 0));
+        }
+        for (RepeatedContent each : repetitions) {
+            last = Math.max(last, each.last());
+        }
+        return last;
+    }
+
+    private void read(SequencedMessage message, Consumer<Replica.Operation> operations) throws ProtocolException {
         String clientId = String.valueOf(message.clientId());
         if (message.type() != MessageType.OP || !(MessageDecoder.decode(message, clientId,
                 chunks) instanceof MessageDecoder.Content.Envelopes content)) {
@@ -60,8 +105,8 @@ final class ContainerPast implements ReplicaPast {
             // A comment does not use its text.
             if (StoredComments.replace(envelope.value(),
                     comment -> StoredComments.without(comment, "text")) instanceof JsonObject value) {
-                Garbage.uses(new Replica.Operation(value, envelope.metadata(), message.sequenceNumber(), clientId),
-                        references()::reach);
+                operations
+                        .accept(new Replica.Operation(value, envelope.metadata(), message.sequenceNumber(), clientId));
             }
         }
     }

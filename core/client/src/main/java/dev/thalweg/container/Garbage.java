@@ -146,7 +146,13 @@ final class Garbage implements Replica.Observer {
     /** Passes on what can be the id of a structure or an attachment that an operation edits or refers to. */
     static void uses(Replica.Operation operation, Consumer<String> ids) {
         // A client that edits a structure has its handle, perhaps from outside the document.
-        References.mentions(target(operation) + " " + operation.envelope().toJson(), ids);
+        References.mentions(target(operation), ids);
+        refers(operation, ids);
+    }
+
+    /** Does the same without the structure that it edits. */
+    static void refers(Replica.Operation operation, Consumer<String> ids) {
+        References.mentions(operation.envelope().toJson(), ids);
         if (operation.metadata().get("blobId") instanceof JsonString blob) {
             ids.accept(blob.value());
         }
@@ -170,8 +176,8 @@ final class Garbage implements Replica.Observer {
         return null;
     }
 
-    /* Returns the path of the data store or channel that an operation edits, adds or names, or an empty string. */
-    private static String target(Replica.Operation operation) {
+    /** Returns the path of the data store or channel that an operation edits, adds or names, or an empty string. */
+    static String target(Replica.Operation operation) {
         String path = operation.path();
         if (path != null || !(operation.envelope().get("contents") instanceof JsonObject contents)) {
             return path == null ? "" : path;

@@ -300,6 +300,26 @@ class ErasureTest {
         }
     }
 
+    @Test
+    void refusesAPointAfterWhichADeletedStructureWasEdited() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            SharedDocument<Dossier> ada = Dossier.open(plan.ada);
+            int deleted = Dossier.addAndDeleteSecrets(ada, () -> {});
+            Handle card = get(plan.ada.openAt("plan", deleted - 1, Dossier.TYPE))
+                    .read(dossier -> Handle.read(dossier.values().get("card")));
+            int edited = edit(ada,
+                    dossier -> dossier.objects().find(card, SharedString.TYPE).orElseThrow().insertText(0, "late"));
+            edit(ada, dossier -> dossier.text().insertText(0, "New "));
+            String before = shownAt(plan, deleted - 1);
+
+            assertFails(plan.backend.eraseHistory("plan", deleted), 409, "erases this content is " + edited);
+            assertThat(shownAt(plan, deleted - 1)).isEqualTo(before);
+            assertThat(get(plan.backend.eraseHistory("plan", edited)).oldest()).isEqualTo(edited);
+            assertThat(get(plan.backend.<Dossier, Boolean>read("plan", Dossier.TYPE,
+                    dossier -> dossier.objects().find(card, SharedString.TYPE).isPresent()))).isFalse();
+        }
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})

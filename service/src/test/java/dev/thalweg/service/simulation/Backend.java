@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 
 /** What the application's backend and the service's background jobs do. Each method returns whether it did anything. */
 final class Backend {
+    private static final int CONFLICT = 409;
     private static final int GONE = 410;
 
     final User user = new User(World.BACKEND, Role.MANAGER);
@@ -205,7 +206,12 @@ final class Backend {
     }
 
     boolean erase(Random random) {
-        int point = random.nextBoolean() ? world.head() : Math.max(0, point(random));
+        erase(random.nextBoolean() ? world.head() : Math.max(0, point(random)));
+        return true;
+    }
+
+    private void erase(int point) {
+        int[] later = {-1};
         expired = true;
         oracle.collected = true;
         versions.removeIf(version -> version < point);
@@ -218,11 +224,17 @@ final class Backend {
                             Math.min(point, number(result, "oldest")), Integer.MAX_VALUE);
                 }, failure -> {
                     ended[0] = true;
-                    expected("the erasure", failure);
+                    if (failure.code() == CONFLICT) {
+                        later[0] = Integer.parseInt(failure.message().replaceAll(".* ", ""));
+                    } else {
+                        expected("the erasure", failure);
+                    }
                 }));
         world.scheduler.until(() -> ended[0], 30_000);
         versions.removeIf(version -> version < point);
-        return true;
+        if (later[0] >= 0) {
+            erase(later[0]);
+        }
     }
 
     // ---- background jobs

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -20,15 +19,12 @@ class SimulationTest {
     private static final int USUAL_SEEDS = 250;
     private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", USUAL_SEEDS);
     private static final long FIRST = Long.getLong("thalweg.simulation.first", 0);
-    /* The usual seeds that meet an open fault in tools/testkit/README.md. They are played if they are asked for. */
-    private static final Set<Long> OPEN = System.getProperty("thalweg.simulation.first") == null
-            ? Set.of(141L) : Set.of();
     private static final Path REPORT = Path.of("target", "simulation.txt");
 
     @Test
     void keepsAllInvariants() throws IOException {
         Pairs pairs = new Pairs();
-        long[] seeds = LongStream.range(FIRST, FIRST + SEEDS).filter(seed -> !OPEN.contains(seed)).toArray();
+        long[] seeds = LongStream.range(FIRST, FIRST + SEEDS).toArray();
         Map<String, List<Long>> failures = Simulation.playSeeds(seeds, pairs);
         if (!failures.isEmpty()) {
             fail(Simulation.describe(failures));

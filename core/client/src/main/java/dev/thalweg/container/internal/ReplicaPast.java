@@ -24,6 +24,15 @@ public interface ReplicaPast {
     /** Keeps the structures and attachments that a later message uses. Messages must be passed in order. */
     void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException;
 
+    /** Applies the next message, for {@link #lastUseOfDeleted}. No summary can be written afterwards. */
+    void follow(SequencedMessage message) throws ProtocolException;
+
+    /**
+     * Returns the sequence number of the last followed operation that edits or repeats what had been deleted before the
+     * first one, and has not returned since; or 0 if there is none.
+     */
+    int lastUseOfDeleted();
+
     /** Returns the ids of the structures and attachments that nothing refers to, and that are not kept. */
     Set<String> unreferenced();
 

@@ -30,6 +30,11 @@ public interface PositionalKernel {
      */
     default void forgetEditsUntil(int sequenceNumber) {}
 
+    /** Begins to look for what has been deleted so far in later operations. Returns null if they cannot contain it. */
+    default @Nullable RepeatedContent watchRepetitions() {
+        return null;
+    }
+
     /**
      * From now on, also resubmits the edits of content that a later pending edit removes. A store has only what is
      * resubmitted, and the service may reject the removal.

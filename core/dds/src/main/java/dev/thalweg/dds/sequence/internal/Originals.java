@@ -51,7 +51,7 @@ final class Originals {
     private static void repeatEdits(Sequence sequence, Run from, Run to) {
         stampOldestFirst(sequence, from.annotations, to);
         // A removal and its undo cancel each other out. That copy is revoked next, and passes on its edits.
-        if (!from.copied) {
+        if (from.copy == null) {
             stampOldestFirst(sequence, from.removals, to);
         }
         for (Tracked.Tag tag = Tracked.current(from.tags); tag != null; tag = tag.next()) {

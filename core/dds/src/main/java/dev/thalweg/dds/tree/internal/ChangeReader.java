@@ -66,6 +66,9 @@ final class ChangeReader {
         JsonObject exclusive = data.optionalObject("noChangeConstraint");
         change.exclusive = exclusive != null;
         change.violated = exclusive != null && exclusive.optionalBool("violated", false);
+        if (forest.reading != null) {
+            forest.reading.commit(revision);
+        }
         trees(data.optionalObject("builds"), true);
         trees(data.optionalObject("refreshers"), false);
         fields(forest.top, data.array("changes"));
@@ -104,6 +107,9 @@ final class ChangeReader {
                         build(name, node);
                     } else if (name.tree == null) {
                         forest.set(node, null, name);
+                    }
+                    if (!fresh && forest.reading != null) {
+                        forest.reading.copy(name, name.tree == null ? node : name.tree);
                     }
                 }
             }

@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
  * does to any state. Every change is written to a {@link Log}, with which it can be taken back.
  */
 final class Forest {
+    /** Observes the operations that are read. */
+    interface Reading {
+        void commit(Revision revision);
+
+        /** Called for each detached tree of which the operation has a copy. */
+        void copy(Name name, Node tree);
+    }
+
     static final String ROOT_KEY = "rootFieldKey";
 
     /** The owner of the root field. */
@@ -26,6 +34,8 @@ final class Forest {
     Map<Place, @Nullable Node> journal;
     /** Whether a change had to be encoded without a step, because that leads into or out of a cycle. */
     boolean cycleMet;
+    @Nullable
+    Reading reading;
     private final Map<String, String> strings = new HashMap<>();
 
     /** Returns one instance for all equal types and field keys, of which there are few. */

@@ -12,6 +12,7 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.tree.TreeEvent;
@@ -492,6 +493,13 @@ public final class TreeKernel
     public boolean forgetEdits(int minimum) {
         // Writing the summary trims the trunk.
         return timeline.start() < timeline.end() && timeline.after(minimum) == timeline.end() && unreadUntil <= minimum;
+    }
+
+    @Override
+    public RepeatedContent watchRepetitions() {
+        RepeatedTrees trees = new RepeatedTrees(this);
+        forest.reading = trees;
+        return trees;
     }
 
     @Override

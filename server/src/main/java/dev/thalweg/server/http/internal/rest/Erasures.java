@@ -33,14 +33,19 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         implements
             RewriteRequest.Handler {
     private static final String POINT = "sequenceNumber";
+    private static final String ALL = "all";
     private static final int MAX_NAME = 256;
     private static final int PAGE = 1000;
     /* A request for a tenant begins no further document after this time. */
     private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Erases the history of a document before a point that it has reached, and returns the response of the route. */
-    JsonObject erase(DocumentKey key, int point) throws Refusal, StoreException, ProtocolException {
-        return ask(key, JsonObject.of(POINT, JsonValue.of(point)));
+    /**
+     * Erases the history of a document before a point that it has reached, and returns the response of the route.
+     *
+     * @param latest its latest point when the request arrived
+     */
+    JsonObject erase(DocumentKey key, int point, int latest) throws Refusal, StoreException, ProtocolException {
+        return ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
     }
 
     /**
@@ -148,7 +153,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             JsonObject result = JsonObject.EMPTY;
             if (arguments.has(POINT)) {
                 result = new HistoryRewrite(documents, replicas, key, Redaction.ofSurroundings(documents.store(), key))
-                        .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()));
+                        .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()),
+                                arguments.optionalBool(ALL, false));
             } else {
                 new HistoryRewrite(documents, replicas, key, ofUser(key, arguments)).redact();
             }

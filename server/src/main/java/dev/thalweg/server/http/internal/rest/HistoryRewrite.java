@@ -89,14 +89,18 @@ final class HistoryRewrite {
         rewriting.overwriteJournals();
     }
 
-    /** Erases the history before a point, applies the redaction to the rest, and returns the response of the route. */
-    JsonObject erase(int wanted) throws Refusal, StoreException, ProtocolException {
+    /**
+     * Erases the history before a point, applies the redaction to the rest, and returns the response of the route.
+     *
+     * @param all whether the caller has asked for the whole history, so that no later point has to stay
+     */
+    JsonObject erase(int wanted, boolean all) throws Refusal, StoreException, ProtocolException {
         Version first = chain.getFirst();
         int oldest = first.sequenceNumber();
         if (oldest >= wanted && (oldest == 0 || first.commit().parents().equals(ERASED))) {
             redactSummaries();
         } else {
-            oldest = rebuildSummaries(wanted);
+            oldest = rebuildSummaries(wanted, all);
         }
         activate(oldest);
         moveClientRefs(commit -> latest());
@@ -117,14 +121,22 @@ final class HistoryRewrite {
     }
 
     /* Returns the point of the new first summary. */
-    private int rebuildSummaries(int wanted) throws Refusal, StoreException, ProtocolException {
+    private int rebuildSummaries(int wanted, boolean all) throws Refusal, StoreException, ProtocolException {
         // Retention deletes messages before the summaries that need them.
         List<LoggedMessage> log = store.messages(key, -1, Integer.MAX_VALUE, 1);
         int complete = log.isEmpty() ? head : log.getFirst().sequenceNumber() - 1;
         int from = Math.max(wanted, chain.stream().mapToInt(Version::sequenceNumber).filter(point -> point >= complete)
                 .findFirst().orElse(head));
-        ErasurePoint start = ErasurePoint.find(store, key, base(from).sequenceNumber(), from);
+        ErasurePoint asked = pointFrom(from);
+        ErasurePoint start = asked;
+        for (int use = lastUseOfDeleted(start); use > 0; use = lastUseOfDeleted(start)) {
+            start = pointFrom(use);
+        }
         int point = start.point();
+        if (point > asked.point() && !all) {
+            throw new Refusal(409, "Later operations edit or repeat content that was deleted before " + wanted
+                    + ". Nothing was erased. The first point that erases this content is " + point);
+        }
         SequencedMessage last = message(point);
         if (point == head && last != null && last.type() == MessageType.OP) {
             // The last message of a log cannot be deleted. A leave follows it when the document is next loaded.
@@ -149,6 +161,23 @@ final class HistoryRewrite {
             commits.put(summary.id(), previous);
         }
         return point;
+    }
+
+    private ErasurePoint pointFrom(int from) throws StoreException, ProtocolException {
+        return ErasurePoint.find(store, key, base(from).sequenceNumber(), from);
+    }
+
+    /* Such an operation contains the deleted content, or cannot be applied without it. Returns 0 if there is none. */
+    private int lastUseOfDeleted(ErasurePoint start) throws StoreException, ProtocolException {
+        if (start.point() == head) {
+            return 0;
+        }
+        ReplicaPast past = states.load(base(start.point()).id(), start.point(), start.lastEdit());
+        LogReader later = new LogReader(store, key, start.point(), head);
+        for (LoggedMessage message = later.next(); message != null; message = later.next()) {
+            past.follow(message.read());
+        }
+        return past.lastUseOfDeleted();
     }
 
     private Version base(int point) {
