@@ -98,6 +98,11 @@ public final class SupersededCopies {
         return waiting != null;
     }
 
+    /** Returns whether no undo may bring a run back. Until the removal, an undo's copy of it waits in its place. */
+    boolean hasRemoved(Run run) {
+        return run.superseded && (waiting == null || waiting.tagOf(run) == null);
+    }
+
     /** Returns whether a unit is a superseded copy. */
     public static boolean contains(Units units, int index) {
         Run run = units.run(index);
@@ -113,11 +118,10 @@ public final class SupersededCopies {
         }
         try {
             for (Run run : found.inOrder()) {
-                if (run.shown > 0 && removable.test(run)) {
+                run.superseded = run.shown == 0 || removable.test(run);
+                if (run.shown > 0 && run.superseded) {
                     int start = RunTree.shownBefore(run);
                     editor.apply(new SequenceEdit.Remove(start, start + run.length));
-                } else if (run.shown > 0) {
-                    run.superseded = false;
                 }
             }
         } finally {

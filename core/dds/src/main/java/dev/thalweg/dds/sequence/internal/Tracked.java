@@ -183,7 +183,7 @@ public final class Tracked extends RunSet {
         int restored = 0;
         for (int i = 0; i < places.length; i++) {
             Run run = runs.get(i);
-            if (run.shown > 0 || run.removedByOthers || run.superseded) {
+            if (run.shown > 0 || run.removedByOthers || sequence.superseded.hasRemoved(run)) {
                 continue;
             }
             int position = restored + (places[i] == places[nearest] ? start : places[i]);
