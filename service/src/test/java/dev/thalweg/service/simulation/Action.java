@@ -62,7 +62,14 @@ enum Action {
     PROJECT(Feature.PROJECTIONS, 2, (world, slot, random) -> world.backend.project()),
     EDIT_DRAFT(Feature.DRAFTS, 7, (world, slot, random) -> world.drafts.edit(slot, random)),
     MERGE_DRAFT(Feature.DRAFTS, 5, (world, slot, random) -> world.drafts.merge(slot, random)),
-    DISCARD_DRAFT(Feature.DRAFTS, 1, (world, slot, random) -> world.drafts.discard(slot));
+    DISCARD_DRAFT(Feature.DRAFTS, 1, (world, slot, random) -> world.drafts.discard(slot)),
+    SUGGEST(Feature.SUGGESTIONS, 8, (world, slot, random) -> Suggesting.suggest(world, world.tab(slot), random)),
+    DECIDE(Feature.SUGGESTIONS, 2, (world, slot, random) -> Suggesting.decide(world, world.tab(slot), random)),
+    DECIDE_CONCURRENTLY(Feature.SUGGESTIONS, 2, Suggesting::decideConcurrently),
+    MAKE_REVIEWER(Feature.SUGGESTIONS, 1, (world, slot, random) -> world.changeRole(world.user(slot), Role.REVIEWER)),
+    REVIEW_DRAFT(Feature.DRAFTS, 2, (world, slot, random) -> world.drafts.edit(slot, random,
+            tab -> random.nextBoolean() && Suggesting.decide(world, tab, random)
+                    || Suggesting.suggest(world, tab, random)));
     // @formatter:on
 
     @FunctionalInterface

@@ -34,14 +34,18 @@ final class Drafts {
 
     /** Edits the draft of a tab, which is opened first if there is none. */
     boolean edit(int slot, Random random) {
+        return edit(slot, random, tab -> Edits.make(world, tab, random, EDITS.get(random.nextInt(EDITS.size()))));
+    }
+
+    /** Does the same with a given edit. */
+    boolean edit(int slot, Random random, Predicate<Tab> edit) {
         if (current[slot] == null || current[slot].ended()) {
             current[slot] = new Open(new User("draft" + all.size(), world.user(slot).role()), random);
             all.add(current[slot]);
         }
         Open draft = current[slot];
         world.scheduler.until(() -> draft.copy != null || draft.ended(), 1000);
-        return draft.isEditable()
-                && Edits.make(world, draft.tab, random, EDITS.get(random.nextInt(EDITS.size())));
+        return draft.isEditable() && edit.test(draft.tab);
     }
 
     boolean merge(int slot, Random random) {

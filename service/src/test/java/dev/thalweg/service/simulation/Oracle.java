@@ -53,6 +53,7 @@ final class Oracle {
         }
     }
 
+    final SuggestionOracle suggestions = new SuggestionOracle(this);
     /** The parts that can be edited although the document is locked, or null if it is not locked for certain. */
     List<String> lockExcept;
     boolean everLocked;
@@ -149,6 +150,7 @@ final class Oracle {
         gone.forEach(entry -> checkRemoval(entry, before, after, author));
         come.forEach(entry -> checkArrival(entry, after, author));
         after.entries.forEach(this::checkPlace);
+        suggestions.sequenced(before, after, author);
         return author.user() + (restore == null ? "" : " (restore)") + " adds " + come + ", removes " + gone;
     }
 
@@ -165,6 +167,8 @@ final class Oracle {
             user.changed.add(item.name);
             require(before.within(entry, name -> !point.has(name)) && !entry.part().equals(Board.COMMENTS),
                     NOTHING_VANISHES, () -> "a restore has removed " + entry);
+        } else if (suggestions.removedByDecision(entry, user)) {
+            item.lostBy = null;
         } else if (!user.written.contains(entry.place()) && !before.within(entry,
                 name -> !after.has(name) && (user.removed.contains(name) || user.reverted.contains(name)))) {
             require(before.within(entry, user.moved::contains), NOTHING_VANISHES,
@@ -196,9 +200,11 @@ final class Oracle {
         item.lostBy = null;
     }
 
-    private void checkPermission(View.Entry entry, Author author) {
+    void checkPermission(View.Entry entry, Author author) {
         boolean migrates = author.role() == Role.MANAGER;
-        require(author.role().mayEdit(entry.part()), NOTHING_FORBIDDEN,
+        // SuggestionOracle checks what a reviewer does to the cards.
+        boolean suggests = author.role() == Role.REVIEWER && entry.part().equals(Board.TREE);
+        require(suggests || author.role().mayEdit(entry.part()), NOTHING_FORBIDDEN,
                 () -> "a " + author.role() + " has changed " + entry);
         require(migrates || lockExcept == null || lockExcept.contains(entry.part()), NOTHING_FORBIDDEN,
                 () -> "the document is locked, but " + author.user() + " has changed " + entry);
@@ -279,7 +285,8 @@ final class Oracle {
         NAME.matcher(operations).results().forEach(found -> user.rejected.add(found.group()));
         boolean limited = user.rolesSoFar.stream()
                 .anyMatch(role -> user.editedParts.stream().anyMatch(part -> !role.mayEdit(part)));
-        require(reason.startsWith(Board.REASON) || limited || everLocked || collected, PERMITTED_IS_ACCEPTED,
+        require(reason.startsWith(Board.REASON) || limited || everLocked || collected
+                || suggestions.explains(user, reason, restored), PERMITTED_IS_ACCEPTED,
                 () -> "an edit of " + user + " was rejected: " + reason);
     }
 

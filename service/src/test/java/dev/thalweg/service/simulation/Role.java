@@ -9,7 +9,8 @@ enum Role {
     PLANNER(Board.TREE, List.of(Scopes.READ, "part:write:" + Board.TREE)),
     COMMENTER(Board.COMMENTS, List.of(Scopes.READ, "part:write:" + Board.COMMENTS)),
     VIEWER("", List.of(Scopes.READ)),
-    MANAGER(null, List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE));
+    MANAGER(null, List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE)),
+    REVIEWER(Board.COMMENTS, List.of(Scopes.READ, "part:suggest:" + Board.TREE, "part:write:" + Board.COMMENTS));
 
     final List<String> scopes;
 
@@ -22,6 +23,7 @@ enum Role {
     }
 
     boolean mayEdit(String name) {
-        return part == null || part.equals(name);
+        return part == null || part.equals(name)
+                || name.equals(Suggesting.PART) && (this == REVIEWER || this == PLANNER);
     }
 }

@@ -15,6 +15,8 @@ final class User {
     final Set<String> editedParts = new HashSet<>();
     /** What the user saw and then removed or overwrote. */
     final Set<String> removed = new HashSet<>();
+    /** The words that the user's decisions on suggestions remove. */
+    final Set<String> decided = new HashSet<>();
     /** The places, such as keys and cells, to which the user has written. */
     final Set<String> written = new HashSet<>();
     final Set<String> moved = new HashSet<>();

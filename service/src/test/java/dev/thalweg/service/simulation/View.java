@@ -13,6 +13,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,8 +36,10 @@ final class View {
      *
      * @param place  the column, card, block, cell or key that has it
      * @param parent the item with which it is removed, or null
+     * @param color  that of a word with its suggestions declined, or null
      */
-    record Entry(String name, String part, String place, String parent) {
+    record Entry(String name, String part, String place, String parent, JsonValue color,
+            List<SuggestionOracle.Mark> marks) {
         /** Returns whether its place has room for only one item. */
         boolean isValue() {
             return place.contains("/");
@@ -44,7 +47,7 @@ final class View {
 
         @Override
         public String toString() {
-            return name + " in " + place;
+            return name + " in " + place + (color == null ? "" : " " + color) + (marks.isEmpty() ? "" : " " + marks);
         }
     }
 
@@ -113,7 +116,9 @@ final class View {
             }
             for (char character : characters.text().toCharArray()) {
                 if (character == ' ') {
-                    add(word.toString(), Board.TREE, block, name);
+                    add(new Entry(word.toString(), Board.TREE, block, name,
+                            SuggestionKeys.baseAttributes(segment.properties()).get(SuggestionOracle.COLOR),
+                            SuggestionOracle.Mark.in(segment.properties())));
                     word.setLength(0);
                 } else if (character == '\n' && word.isEmpty()) {
                     block = BETWEEN;
@@ -152,10 +157,13 @@ final class View {
     }
 
     private void add(String name, String part, String place, String parent) {
-        Entry entry = new Entry(name, part, place, parent);
+        add(new Entry(name, part, place, parent, null, List.of()));
+    }
+
+    private void add(Entry entry) {
         entries.add(entry);
-        if (byName.putIfAbsent(name, entry) != null) {
-            doubled.add(name);
+        if (byName.putIfAbsent(entry.name(), entry) != null) {
+            doubled.add(entry.name());
         }
     }
 
