@@ -41,10 +41,8 @@
       <artifactId>thalweg-jvm</artifactId>
     </dependency>
     <dependency>
-      <!-- For the route that shows changes as HTML. -->
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-richtext</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -19,16 +19,30 @@ export interface Client<S extends ContainerSchema> {
 
 const POLL_MILLIS = 100;
 
-function requestToken(url: string, document: string, name: string): Promise<Response> {
-    return fetch(`${url}/api/demo/token`, {
-        method: "POST",
-        headers: { "Content-Type": "application/json" },
-        body: JSON.stringify({ document, name, fixedId: true }),
-    });
+function post(url: string, route: string, body: object): Promise<Response> {
+    return fetch(`${url}/api/demo/${route}`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
 }
 
-/** Returns the service that the first tab uses. Throws an error for the visitor if there is none. */
-export async function findService(server: string): Promise<Service> {
+function requestToken(url: string, document: string, name: string): Promise<Response> {
+    return post(url, "token", { document, name, fixedId: true });
+}
+
+/** Makes DemoProofreader.java suggest changes to a document. Returns whether it has found any. */
+export async function proofread(service: Service, document: string): Promise<boolean> {
+    const response = await post(service.url, "proofread", { document });
+    const { found, message } = await response.json();
+    if (!response.ok) {
+        throw new Error(message);
+    }
+    return found;
+}
+
+/**
+ * Returns the service that the first tab uses. Throws an error for the visitor if there is none.
+ *
+ * @param id replaces the id of the first tab's document, on a page without that tab
+ */
+export async function findService(server: string, id?: string): Promise<Service> {
     const url = (server || new URL("./", location.href).href).replace(/\/+$/, "");
     const grant = new URLSearchParams(location.search).has("loopback") ? undefined
         : await requestToken(url, "", "A").then((response) => response.json()).catch(() => undefined);
@@ -37,7 +51,7 @@ export async function findService(server: string): Promise<Service> {
     }
     // So the address of the page shares the documents of all tabs. The first tab puts its id there when it has one.
     for (;;) {
-        const document = new URLSearchParams(location.hash.slice(1)).get("doc");
+        const document = id ?? new URLSearchParams(location.hash.slice(1)).get("doc");
         if (document) {
             return { url, tenant: grant.tenantId, document };
         }

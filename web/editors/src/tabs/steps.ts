@@ -52,6 +52,10 @@ export function describe({ edits }: Step): string {
     // Backspace removes the last character first.
     const deleted = ofText("remove").reduce((all, change, index, removals) =>
         (index > 0 && change.position! < removals[index - 1].position! ? charactersOf(change) + all : all + charactersOf(change)), "").trim();
+    const suggested = describeSuggestion(changes.filter(({ part }) => part === "text"), typed);
+    if (suggested) {
+        return suggested;
+    }
     const formatted = !typed && !deleted && ["insert", "remove", "format"].some((kind) => ofText(kind).length > 0);
     const move = changes.findLast((change) => change.part === "board");
     const comment = changes.find((change) => change.part === "comments" && change.kind !== "interval");
@@ -62,6 +66,21 @@ export function describe({ edits }: Step): string {
         move && `moved ${quoted(member(move.after ?? move.before, "title"))} to ${COLUMNS[move.path[0] as keyof typeof COLUMNS]}`,
         comment && describeComment(comment),
     ].filter(Boolean).join(", ") || "adjusted the place of a comment";
+}
+
+/** Describes the changes of a text if they make a suggestion or decide on one. See docs/specifications/suggestions.md. */
+function describeSuggestion(changes: readonly StoredChange[], typed: string): string | undefined {
+    const has = (content: unknown, key: string) =>
+        Object.keys((content as { properties?: object } | undefined)?.properties ?? {}).some((each) => each.startsWith(key));
+    const gains = (key: string) => changes.some(({ before, after }) => has(after, key) && !has(before, key));
+    const suggests = gains("$insertion") || gains("$deletion:");
+    if (!gains("$decided")) {
+        return !suggests ? undefined : typed ? `suggested ${quoted(typed)}` : "suggested a deletion";
+    }
+    // Declining removes what was suggested for insertion, and keeps what was suggested for deletion.
+    const declined = changes.some(({ kind, before, after }) =>
+        (kind === "remove" ? has(before, "$insertion") : has(before, "$deletion:") && !has(after, "$deletion:")));
+    return suggests ? "undid a decision" : `${declined ? "declined" : "accepted"} a suggestion`;
 }
 
 function describeComment({ path: [key], kind, after }: StoredChange): string {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,12 +41,6 @@ class DemoTabsIT {
                 "the page was built without npm");
     }
 
-    @BeforeEach
-    void expectMissingDocuments() {
-        // A client looks for a document before it creates it.
-        browser.expect("404.* at .*/commits\\?.*sha=thalweg-demo-");
-    }
-
     @Test
     void textCommentsAndCardsMergeAfterACutAndTheHistoryRestoresThem() throws IOException {
         use(browser.blank(new NewContextOptions().setViewportSize(1280, 800)));
@@ -59,6 +52,30 @@ class DemoTabsIT {
         select("document");
         assertThat(page.locator("[data-rig] .columns")).isHidden();
         assertThat(a.locator(".thalweg-comment")).hasText("at six");
+
+        a.locator("[data-review]").waitFor();
+        assertThat(a.locator(".thalweg-deletion")).hasText("asap");
+        assertThat(b.locator(".thalweg-insertion")).hasText("at once");
+        screenshot("suggestion-laptop");
+        Axe.findsNothingSerious(page, "suggestion");
+        control(b, "decline").click();
+        assertThat(a.locator("[data-review]")).hasCount(0);
+        assertThat(a.locator(".tiptap li")).not().containsText("at once");
+        control(a, "proofread").click();
+        assertThat(b.locator("[data-review]")).containsText("Java suggests “at once”");
+        // Of two opposite decisions, the one that reaches the service first counts.
+        control(b, "link").click();
+        control(b, "decline").click();
+        control(a, "accept").click();
+        assertThat(control(a, "proofread")).isFocused();
+        assertThat(a.locator("[data-suggestion]")).hasCount(0);
+        assertThat(a).hasAttribute("data-pending", "0");
+        control(b, "link").click();
+        assertThat(b).containsText("Rejected and undone");
+        assertThat(b.locator(".tiptap li")).containsText("mill at once");
+        assertThat(b.locator("[data-suggestion]")).hasCount(0);
+        control(b, "proofread").click();
+        assertThat(b).containsText("Nothing found");
 
         typeAfter(a, "mill", " race");
         assertThat(b.locator(".tiptap li")).containsText("mill race");
@@ -97,6 +114,9 @@ class DemoTabsIT {
         assertThat(b.locator(".thalweg-comment")).hasText("at six");
 
         select("history");
+        assertThat(step("Java suggested “at once”")).hasCount(2);
+        assertThat(step("B declined a suggestion")).isVisible();
+        assertThat(step("A accepted a suggestion")).isVisible();
         assertThat(step("B moved “Fill bags” to Done")).isVisible();
         assertThat(step("A commented “Two metres”")).isVisible();
         control(step("A typed “race”"), "restore").click();
@@ -168,6 +188,9 @@ class DemoTabsIT {
         screenshot("first-phone");
         for (String name : List.of("document", "history", "rule")) {
             select(name);
+            if (name.equals("document")) {
+                b.locator("[data-review]").waitFor();
+            }
             if (!name.equals("history")) {
                 control(tab, "race").tap();
                 assertThat(a).containsText(name.equals("rule") ? "Only B" : "Bring ropes.");

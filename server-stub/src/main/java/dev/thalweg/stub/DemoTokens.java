@@ -48,7 +48,8 @@ final class DemoTokens implements Endpoint {
         return provider(UUID.randomUUID().toString(), name);
     }
 
-    private InsecureTokenProvider provider(String id, String name) {
+    /** Returns a provider of tokens for a user with a fixed id. */
+    InsecureTokenProvider provider(String id, String name) {
         JsonObject user = JsonObject.builder().put("id", id).put("name", cut(name)).build();
         return new InsecureTokenProvider(key, user, Scopes.ALL, InstantSource.system());
     }

@@ -147,7 +147,8 @@ public final class Main implements Callable<Integer> {
         Map.Entry<String, List<String>> first = keys.entrySet().iterator().next();
         DemoTokens tokens = new DemoTokens(first.getKey(), first.getValue().get(0));
         return base.withRule(DemoRule.RULE).withOptions(base.options().withEndpoint(DemoTokens.PATH, tokens)
-                .withEndpoint(DemoClients.PATH, new DemoClients(tokens, address::get)));
+                .withEndpoint(DemoClients.PATH, new DemoClients(tokens, address::get))
+                .withEndpoint(DemoProofreader.PATH, new DemoProofreader(tokens, address::get)));
     }
 
     /* Returns the key of each tenant that signs the tokens of this process. */

@@ -45,7 +45,7 @@ class ModuleDependenciesTest {
             Map.entry("integrations/richtext", Set.of("core/base", "core/dds", "core/client", "jvm")),
             Map.entry("integrations/jackson", Set.of("core/base")),
             Map.entry("server", and("jvm")),
-            Map.entry("server-stub", and("server", "jvm")),
+            Map.entry("server-stub", and("server", "jvm", "integrations/richtext")),
             Map.entry("service/cluster", and("server")),
             Map.entry("service/embedded", and("server", "jvm", "jvm/journals", "service/cluster")),
             Map.entry("service", and("server", "jvm", "jvm/journals", "service/cluster", "service/embedded")),
