@@ -28,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -119,17 +118,19 @@ public final class Comments {
     /**
      * Starts a thread on words that occur once in a text.
      *
-     * @param words without formatting, and with a newline between blocks
+     * @param words without formatting, and with a newline between blocks. Suggested insertions are searched only if the
+     *              text without them lacks the words
      * @return the id of the thread
      * @throws IllegalArgumentException if the words are missing or occur several times
      */
     public String add(SharedString text, String words, Author author, String body) {
         // The end of a block and the start of the next one are a newline each.
-        Matcher found = Pattern
-                .compile(Arrays.stream(words.split("\n+", -1)).map(Pattern::quote).collect(Collectors.joining("\n+")))
-                .matcher(Quotation.characters(text, 0, text.getLength()));
-        Range range = found.find() ? Quotation.trimmed(text, found.start(), found.end()) : null;
-        if (range == null || found.find(range.from() + 1)) {
+        Pattern pattern = Pattern
+                .compile(Arrays.stream(words.split("\n+", -1)).map(Pattern::quote).collect(Collectors.joining("\n+")));
+        List<Range> found = Quotation.search(text, pattern, false);
+        found = found.isEmpty() ? Quotation.search(text, pattern, true) : found;
+        Range range = found.isEmpty() ? null : found.getFirst();
+        if (range == null || found.size() > 1) {
             throw new IllegalArgumentException("the words \"" + words + "\" must occur once in the text, but occur "
                     + (range == null ? "nowhere" : "several times"));
         }

@@ -4,6 +4,12 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,37 @@ record Quotation(Handle text, String quote, @Nullable Surroundings around) {
             });
         }
         return characters.toString();
+    }
+
+    /**
+     * Returns the first two places that match a pattern, each {@link #trimmed}.
+     *
+     * @param suggested whether suggested insertions count; otherwise a match can extend across them
+     */
+    static List<Range> search(SharedString text, Pattern pattern, boolean suggested) {
+        String all = characters(text, 0, text.getLength());
+        StringBuilder searched = new StringBuilder();
+        int[] positions = new int[all.length()];
+        int position = 0;
+        for (Segment segment : text.getSegments(0, all.length())) {
+            boolean counts = suggested || !SuggestionKeys.isInserted(segment.properties());
+            for (int i = position; counts && i < position + segment.length(); i++) {
+                positions[searched.length()] = i;
+                searched.append(all.charAt(i));
+            }
+            position += segment.length();
+        }
+        List<Range> ranges = new ArrayList<>();
+        Matcher found = pattern.matcher(searched);
+        for (int from = 0; ranges.size() < 2 && found.find(from) && !found.group().matches("\n*");) {
+            ranges.add(Objects.requireNonNull(trimmed(text, positions[found.start()], positions[found.end() - 1] + 1)));
+            from = found.start();
+            while (searched.charAt(from) == '\n') {
+                from++;
+            }
+            from++;
+        }
+        return ranges;
     }
 
     /** Returns a valid range without the limits of blocks at its ends, or null if nothing else is in it. */

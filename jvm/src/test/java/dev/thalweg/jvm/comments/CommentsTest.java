@@ -59,6 +59,20 @@ class CommentsTest {
     }
 
     @Test
+    void wordsAreSearchedWithoutSuggestedInsertionsFirst() {
+        JsonObject suggested = JsonObject.of("$insertion",
+                JsonObject.builder().put("id", "s1").put("author", "Bob").build());
+        ada.edit(page -> {
+            page.body().insertText(10, "Pack of a ", suggested);
+            page.comments().add(page.body(), "Pack", ADA, "When?");
+            page.comments().add(page.body(), "the tent", ADA, "Which?");
+            page.comments().add(page.body(), "of a", ADA, "Why?");
+        });
+        assertThat(shown()).containsExactly("Pack: [Ada When?]", "the Pack of a tent: [Ada Which?]",
+                "of a: [Ada Why?]");
+    }
+
+    @Test
     void surroundingsThatTheTextHasLostAreNotStoredAgain() {
         ada.edit(page -> page.comments().add(page.body(), "tent", ADA, "Which?"));
         CommentThread tent = first();
