@@ -16,6 +16,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
@@ -193,6 +194,35 @@ class ErasureTest {
             assertThat(commentsAt(plan, large)).contains("former-1").doesNotContain("cem-4417");
             assertThat(shownAt(plan, large).equals(shown)).isTrue();
             assertThat(new DocumentReader(plan.store, PLAN).verify()).isEmpty();
+        }
+    }
+
+    @Test
+    void suggestionsGetTheNewIdentityOfTheirAuthor() throws Exception {
+        JsonObject tag = JsonObject.builder().put("id", "s1").put("author", "cem-4417").put("name", "Cem Aydin").build();
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            SharedDocument<Dossier> ada = Dossier.open(plan.ada);
+            int suggested = edit(ada, dossier -> {
+                dossier.text().insertText(4, "way", JsonObject.of("$insertion", tag));
+                dossier.text().annotateRange(0, 4, JsonObject.of("$deletion:cem-4417", tag));
+            });
+            summarize(plan);
+            int declined = edit(ada, dossier -> dossier.text().annotateRange(0, 4,
+                    JsonObject.of("$deletion:cem-4417", JsonNull.NULL)));
+
+            assertThat(get(plan.backend.replaceUser("cem-4417", new Author("former-1", "Former user"))))
+                    .containsExactly("plan");
+
+            assertThat(segmentsAt(plan, suggested)).contains("$deletion:former-1", "Former user")
+                    .doesNotContain("cem-4417", "Aydin");
+            assertThat(segmentsAt(plan, declined)).contains("$insertion").doesNotContain("$deletion", "cem-4417");
+            assertThat(new DocumentReader(plan.store, PLAN).verify()).isEmpty();
+        }
+    }
+
+    private static String segmentsAt(VersionedPlan plan, int point) {
+        try (SharedDocument<Dossier> earlier = get(plan.ada.openAt("plan", point, Dossier.TYPE))) {
+            return earlier.read(dossier -> dossier.text().getSegments(0, dossier.text().getLength()).toString());
         }
     }
 

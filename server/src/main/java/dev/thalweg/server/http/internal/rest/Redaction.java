@@ -20,50 +20,52 @@ import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces users and comments in the messages and summaries of one document. Nothing else changes, so it needs no replica.
- * Blocks.
+ * Replaces users, comments and the authors of suggestions in the messages and summaries of one document. Nothing else
+ * changes, so it needs no replica. Blocks.
  */
 final class Redaction {
     private final DocumentStore store;
     private final DocumentKey key;
     private final UnaryOperator<JsonObject> users;
-    private final Function<JsonObject, JsonValue> comments;
+    private final UnaryOperator<JsonValue> content;
     /* The replacement of each object that has been read. Summaries share most of theirs. */
     private final Map<String, String> replaced = new HashMap<>();
     private final List<GitObject> added = new ArrayList<>();
-    private final PackedEdits packed = new PackedEdits(this::comments);
+    private final PackedEdits packed = new PackedEdits(this::content);
 
     private Redaction(DocumentStore store, DocumentKey key, UnaryOperator<JsonObject> users,
-            Function<JsonObject, JsonValue> comments) {
+            UnaryOperator<JsonValue> content) {
         this.store = store;
         this.key = key;
         this.users = users;
-        this.comments = comments;
+        this.content = content;
     }
 
     /** Returns one that deletes what comments have stored about the text around their quotations. */
     static Redaction ofSurroundings(DocumentStore store, DocumentKey key) {
-        return new Redaction(store, key, user -> user, StoredComments::withoutSurroundings);
+        return new Redaction(store, key, user -> user,
+                value -> StoredComments.replace(value, StoredComments::withoutSurroundings));
     }
 
     /** Returns one that gives a user another id and name, and drops the other members of the claim {@code user}. */
     static Redaction ofUser(DocumentStore store, DocumentKey key, String id, String newId, String newName) {
         JsonValue wanted = JsonValue.of(id);
         JsonObject replacement = JsonObject.of("id", JsonValue.of(newId), "name", JsonValue.of(newName));
+        ReplacedAuthor suggestions = new ReplacedAuthor(id, newId, newName);
         return new Redaction(store, key, user -> wanted.equals(Authors.user(user).get("id")) ? replacement : user,
-                comment -> wanted.equals(comment.get("author"))
-                        ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName)) : comment);
+                value -> StoredComments.replace(suggestions.replace(value), comment -> wanted.equals(comment.get("author"))
+                        ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName)) : comment));
     }
 
     JsonObject user(JsonObject claim) {
@@ -93,7 +95,7 @@ final class Redaction {
     /** Returns the replacement of any other message, or null if it stays. */
     @Nullable
     LoggedMessage message(LoggedMessage message) {
-        String json = message.shapesQuorum() || message.json().contains("author")
+        String json = message.shapesQuorum() || mayNameAuthor(message.json())
                 ? edit(message.json(), this::message) : null;
         return json == null ? null : new LoggedMessage(message.sequenceNumber(), message.shapesQuorum(), json);
     }
@@ -106,15 +108,19 @@ final class Redaction {
             UnaryOperator<JsonValue> join = data -> member(data, "detail", this::client);
             return member(member(message, "data", nested(join)), "contents", nested(join));
         }
-        return member(message, "contents", nested(this::comments));
+        return member(message, "contents", nested(this::content));
     }
 
     private JsonValue client(JsonValue client) {
         return member(client, "user", user -> user instanceof JsonObject claim ? users.apply(claim) : user);
     }
 
-    private JsonValue comments(JsonValue value) {
-        return StoredComments.replace(value, comments);
+    private JsonValue content(JsonValue value) {
+        return content.apply(value);
+    }
+
+    private static boolean mayNameAuthor(String json) {
+        return json.contains("author") || json.contains(SuggestionKeys.DELETION);
     }
 
     /** Returns the id of a summary's tree after the replacements. A part that is missing stays missing. */
@@ -147,7 +153,7 @@ final class Redaction {
                     members -> each(members, pair -> each(pair, part -> member(part, "client", this::client))));
             case ".logTail/logTail" -> edit(text, this::logTail);
             case ".chunks", ".app/.chunks" -> edit(text, clients -> each(clients, packed::ofSummary));
-            default -> text.contains("author") ? edit(text, this::comments) : null;
+            default -> mayNameAuthor(text) ? edit(text, content) : null;
         };
         return replace(id, json == null ? null : GitBlob.of(json));
     }
