@@ -136,6 +136,7 @@ const sidebar = [
       page("Presence protocol", "specifications/presence"),
       page("Rich text format", "specifications/rich-text"),
       page("Format of comments", "specifications/comments"),
+      page("Format of suggestions", "specifications/suggestions"),
       page("Undo and restores", "specifications/undo"),
       page("What rules see", "specifications/rules"),
       page("Checks of suggestions", "specifications/suggestion-checks"),
