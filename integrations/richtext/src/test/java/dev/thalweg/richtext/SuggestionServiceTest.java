@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -16,11 +17,14 @@ import dev.thalweg.text.TextEdit;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Suggestions together with undo, drafts, the history and the checks of the service. */
 class SuggestionServiceTest {
@@ -75,8 +79,7 @@ class SuggestionServiceTest {
         suggest();
         List<TextEdit> pending = contents(ada);
         for (boolean accept : List.of(false, true)) {
-            ada.edit(text -> assertThat(accept ? Suggestions.accept(text, ids(text))
-                    : Suggestions.decline(text, ids(text))).isEqualTo(2));
+            ada.edit(text -> decide(text, accept));
             point();
             List<TextEdit> decided = contents(ada);
             assertThat(markdown()).isEqualTo(accept ? REVISED : ORIGINAL);
@@ -88,6 +91,70 @@ class SuggestionServiceTest {
             assertThat(contents(ada)).isEqualTo(decided);
             assertThat(ada.undo()).isTrue();
         }
+    }
+
+    /** @param offline whether the second decision is resubmitted after a reconnect, rather than only delayed */
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void ofOppositeDecisionsTheFirstCounts(boolean firstAccepts, boolean offline) {
+        suggest();
+        List<RejectedEdit> rejected = new CopyOnWriteArrayList<>();
+        ada.onRejectedEdit(rejected::add);
+        if (offline) {
+            ada.disconnect();
+        } else {
+            service.pause(client);
+        }
+        bob.edit(text -> decide(text, firstAccepts));
+        get(bob.synced());
+        ada.edit(text -> decide(text, !firstAccepts));
+        if (offline) {
+            ada.connect();
+        } else {
+            service.resume(client);
+        }
+        get(ada.synced().exceptionally(failure -> null));
+        point();
+        assertThat(rejected).extracting(RejectedEdit::code).containsExactly("suggestion-decided");
+        assertThat(markdown()).isEqualTo(firstAccepts ? REVISED : ORIGINAL);
+        assertThat(contents(ada).toString()).doesNotContain("$decided", "Bob");
+    }
+
+    private static void decide(SharedString text, boolean accept) {
+        assertThat(accept ? Suggestions.accept(text, ids(text)) : Suggestions.decline(text, ids(text))).isEqualTo(2);
+    }
+
+    @Test
+    void tokensThatMayOnlySuggestCanSendAllRevisions() {
+        Random random = new Random(3);
+        RandomDocuments documents = new RandomDocuments(random);
+        List<TextEdit> original = documents.contents(4);
+        ada.edit(text -> text.collaborative().apply(original));
+        point();
+        String base = markdown();
+        List<String> names = List.of("eve", "kim");
+        List<SharedDocument<SharedString>> reviewers = names.stream()
+                .map(name -> get(service.client(JsonObject.builder().put("id", name).put("name", name).build(),
+                        List.of(Scopes.READ, "part:suggest:text")).open("page", TYPE))).toList();
+        for (int i = 0; i < 40; i++) {
+            get(service.settled());
+            Author author = new Author(names.get(i % 2), names.get(i % 2));
+            reviewers.get(i % 2).edit(text -> {
+                var view = Suggestions.by(author, text);
+                for (int round = random.nextInt(2); round < 2; round++) {
+                    RichTexts.setHtml(view, Format.HTML.write(BlockReader.read(Schema.STANDARD,
+                            documents.changed(view.contents()))));
+                }
+                MarkdownAppender appender = RichTexts.append(view, random.nextInt(2) * view.length());
+                List.of("**a", "b** c").subList(0, random.nextInt(3)).forEach(appender::write);
+                assertThat(appender.finish()).isEmpty();
+            });
+            // This fails if the service has rejected the edit.
+            get(reviewers.get(i % 2).synced());
+        }
+        point();
+        assertThat(markdown()).isEqualTo(base);
+        assertThat(ada.read(Suggestions::list)).extracting(each -> each.author().id()).contains("eve", "kim");
     }
 
     @Test
