@@ -4,6 +4,8 @@ import { TableKit } from "@tiptap/extension-table";
 import StarterKit from "@tiptap/starter-kit";
 import { backendOptions } from "thalweg/backend";
 import { SharedString, ThalwegClient } from "thalweg/full";
+import { type Suggestion, Suggestions } from "thalweg/suggestions";
+import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 
 const HISTORY_DELAY_MILLIS = 1000;
@@ -13,6 +15,8 @@ const form = document.querySelector("form")!;
 const user = await (await fetch("api/user")).json() as { name: string };
 const client = new ThalwegClient(await backendOptions());
 const notes = await client.open("notes", { initialObjects: { text: SharedString } });
+const { text } = notes.initialObjects;
+const suggestions = new Suggestions({ container: notes, text });
 
 const editor = new Editor({
     element: document.getElementById("editor"),
@@ -21,10 +25,36 @@ const editor = new Editor({
         TableKit,
         TaskList,
         TaskItem.configure({ nested: true }),
-        Collaboration.configure({ text: notes.initialObjects.text, container: notes, user }),
+        Collaboration.configure({ text, container: notes, user, suggestions }),
+        SuggestionHighlights.configure({ suggestions }),
     ],
     editorProps: { attributes: { role: "textbox", "aria-label": "Notes", "aria-multiline": "true" } },
 });
+
+function describe({ inserted, deleted }: Suggestion): string {
+    const [added, removed] = [inserted.trim(), deleted.trim()];
+    if (added && removed) {
+        return `Replace “${removed}” with “${added}”`;
+    }
+    return added ? `Add “${added}”` : removed ? `Delete “${removed}”` : "Change the formatting";
+}
+function button(label: string, action: () => unknown): HTMLButtonElement {
+    return Object.assign(document.createElement("button"), { textContent: label, onclick: action });
+}
+function showSuggestions(): void {
+    document.getElementById("no-suggestions")!.hidden = suggestions.list().length > 0;
+    document.getElementById("suggestions")!.replaceChildren(...suggestions.list().map((suggestion) => {
+        const item = document.createElement("li");
+        item.append(
+            Object.assign(document.createElement("span"), { textContent: describe(suggestion) }),
+            button("Accept", () => suggestions.accept(suggestion.id)),
+            button("Decline", () => suggestions.decline(suggestion.id)),
+        );
+        return item;
+    }));
+}
+suggestions.on("changed", showSuggestions);
+showSuggestions();
 
 const activity = notes.presence.latest("activity");
 function showPresence(): void {
@@ -49,6 +79,7 @@ function refreshHistory(): void {
     historyTimer = setTimeout(() => void notes.synced().then(showHistory).catch(report), HISTORY_DELAY_MILLIS);
 }
 editor.on("update", refreshHistory);
+suggestions.on("changed", refreshHistory);
 refreshHistory();
 
 function report(error: Error): void {

@@ -31,7 +31,7 @@ class AssistantSampleIT {
     final TestBrowser browser = new TestBrowser();
 
     @Test
-    void aUserSeesTheAssistantAndItsRevision(@TempDir Path data) throws Exception {
+    void aUserSeesTheAssistantAndDecidesOnItsSuggestions(@TempDir Path data) throws Exception {
         ProcessCommand run = ProcessCommand.of(Samples.install("samples/assistant").resolve("run").toString(),
                 "--assistant.data=" + data, "--assistant.password=" + PASSWORD, "--server.port=0")
                 .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
@@ -51,9 +51,9 @@ class AssistantSampleIT {
             assertThat(lastPeriod).containsText("ada");
 
             // The point 0 is the first content, without Ada's words.
-            revise(address, 0, "# Field trip\\n\\nWe leave on Friday at eight. Everyone brings boots and lunch.");
+            revise(address, 0, "# Field trip\\n\\nWe leave on Friday at eight. Everyone brings skis and lunch.");
             assertThat(page.getByLabel("Presence")).hasText("Assistant is revising");
-            assertThat(notes).containsText("We leave on Friday at eight. Everyone brings boots and lunch. And tea.");
+            assertThat(notes.locator(".thalweg-insertion")).hasText(new String[] {"Friday", "skis"});
             assertThat(lastPeriod).containsText("Assistant, ada");
 
             page.getByLabel("Instruction").fill("Shorten it");
@@ -62,6 +62,14 @@ class AssistantSampleIT {
             page.screenshot(
                     new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/assistant.png")));
             Axe.findsNothingSerious(page, "assistant");
+
+            Locator suggestions = page.getByLabel("Suggestions").locator("li");
+            assertThat(suggestions.first()).containsText("Replace “Monday” with “Friday”");
+            suggestions.first().getByText("Accept").click();
+            assertThat(suggestions).hasCount(1);
+            suggestions.getByText("Decline").click();
+            assertThat(notes).containsText("We leave on Friday at eight. Everyone brings boots and lunch. And tea.");
+            assertThat(suggestions).hasCount(0);
             page.navigate("about:blank");
         }
     }

@@ -50,11 +50,11 @@ class AssistantApi {
     @PostMapping("/revise")
     Answer revise(@RequestBody Request request) {
         return ask(request, prompt -> Objects.requireNonNullElse(prompt
-                .system("You edit a team's notes. Read them, make only the requested change, and say briefly what you did.")
+                .system("You review a team's notes. Read them, suggest only the requested change, and say briefly what it is.")
                 .tools(tools).call().content(), ""));
     }
 
-    /** Adds the model's answer to the notes while it arrives. */
+    /** Adds the model's answer to the notes as a suggestion while it arrives. */
     @PostMapping("/write")
     Answer write(@RequestBody Request request) {
         return ask(request, prompt -> {
@@ -63,7 +63,7 @@ class AssistantApi {
             try (Stream<String> chunks = prompt.system(task + notes.read().markdown()).stream().content()
                     .cancelOn(Schedulers.boundedElastic()).toStream()) {
                 List<Omission> lost = notes.append(chunks.peek(chunk -> activity.show("writing")));
-                return lost.isEmpty() ? "Added." : "Added, without: " + lost.stream().map(Omission::content).toList();
+                return lost.isEmpty() ? "Suggested." : "Suggested, without: " + lost.stream().map(Omission::content).toList();
             }
         });
     }

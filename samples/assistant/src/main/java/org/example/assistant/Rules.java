@@ -1,8 +1,7 @@
 package org.example.assistant;
 
 import dev.thalweg.dds.string.SharedString;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.EditRule;
 import org.springframework.beans.factory.annotation.Value;
@@ -21,22 +20,16 @@ class Rules {
             if (!edit.userId().equals(assistant)) {
                 return;
             }
-            int deleted = edit.changes().stream().filter(change -> change.kind() == Change.Kind.REMOVE)
-                    .mapToInt(Rules::removedLength).sum();
+            int deleted = Suggestions.list(edit.after()).stream().filter(each -> each.author().id().equals(assistant))
+                    .mapToInt(each -> each.deleted().length()).sum();
             boolean inserts = edit.changes().stream().anyMatch(change -> change.kind() == Change.Kind.INSERT);
             if (deleted > MAX_DELETED) {
-                edit.reject("This deletes %d characters, and the assistant may delete %d at once."
+                edit.reject("The pending suggestions would delete %d characters, and those of the assistant may delete %d."
                         .formatted(deleted, MAX_DELETED));
             } else if (inserts && edit.after().getLength() > MAX_LENGTH) {
                 edit.reject("The notes would have %d characters, and the assistant may fill them up to %d."
                         .formatted(edit.after().getLength(), MAX_LENGTH));
             }
         }).acceptUpgrades();
-    }
-
-    /* What is no text is a marker, such as the start of a block. */
-    private static int removedLength(Change change) {
-        return change.before() instanceof JsonObject removed && removed.get("text") instanceof JsonString text
-                ? text.value().length() : 1;
     }
 }

@@ -9,10 +9,13 @@ import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.spring.test.TestClients;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A user who has the notes open. */
@@ -30,6 +33,7 @@ final class Ada implements AutoCloseable {
         client = clients.of("ada");
         notes = client.openExisting(Notes.ID, Notes.TYPE).join();
         activity = notes.presence(Activity.NAME, Codecs.STRING);
+        notes.edit(text -> Suggestions.decline(text, ids(text)));
         edit(old -> markdown);
     }
 
@@ -52,8 +56,33 @@ final class Ada implements AutoCloseable {
         return notes.read(text -> RichTexts.toMarkdown(text.collaborative()));
     }
 
-    void awaitNotes(String expected) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(markdown()).isEqualTo(expected));
+    /** Types before some words, which may be suggested. */
+    void typeBefore(String words, String typed) {
+        notes.edit(text -> {
+            int position = 0;
+            while (!text.getText(position, position + words.length()).equals(words)) {
+                position++;
+            }
+            text.insertText(position, typed);
+        });
+        notes.synced().join();
+    }
+
+    /** Returns each pending suggestion as its deleted and its inserted text. */
+    List<String> suggestions() {
+        return notes.read(Suggestions::list).stream().map(each -> each.deleted() + ">" + each.inserted()).toList();
+    }
+
+    /** Waits for some suggestions, accepts them, and returns the notes. */
+    String accept(String... expected) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(suggestions()).containsExactly(expected));
+        notes.edit(text -> Suggestions.accept(text, ids(text)));
+        notes.synced().join();
+        return markdown();
+    }
+
+    private static List<String> ids(SharedString text) {
+        return Suggestions.list(text).stream().map(Suggestion::id).toList();
     }
 
     boolean sees(String presence) {

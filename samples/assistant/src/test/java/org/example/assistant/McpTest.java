@@ -65,7 +65,7 @@ class McpTest {
     }
 
     @Test
-    void aRevisionKeepsWhatWasTypedSinceReading() {
+    void aRevisionIsSuggestedAndKeepsWhatWasTypedSinceReading() {
         assertThat(mcp.listTools().tools()).extracting(McpSchema.Tool::name)
                 .containsExactlyInAnyOrder("read_notes", "revise_notes");
         Notes.Version version = read();
@@ -74,11 +74,11 @@ class McpTest {
 
         CallToolResult result = revise(version.sequenceNumber(), version.markdown().replace("Monday", "**Friday**"));
 
-        String merged = "We meet on **Friday**.\n\nBring boots and a hat.\n";
         assertThat(result.isError()).as(text(result)).isFalse();
-        assertThat(JsonMapper.shared().readValue(text(result), NotesTools.Revised.class).now().markdown()).isEqualTo(merged);
-        ada.awaitNotes(merged);
+        assertThat(JsonMapper.shared().readValue(text(result), NotesTools.Revised.class).now().markdown())
+                .isEqualTo("We meet on Monday.\n\nBring boots and a hat.\n");
         assertThat(ada.lastAuthor()).isEqualTo("Assistant");
+        assertThat(ada.accept("Monday>Friday")).isEqualTo("We meet on **Friday**.\n\nBring boots and a hat.\n");
     }
 
     @Test
@@ -89,7 +89,7 @@ class McpTest {
         CallToolResult result = revise(version.sequenceNumber(), "We meet on Friday.");
 
         assertThat(result.isError()).isTrue();
-        assertThat(text(result)).contains("the assistant may delete 300 at once");
+        assertThat(text(result)).contains("those of the assistant may delete 300");
         assertThat(read().markdown()).isEqualTo(version.markdown());
         assertThat(ada.lastAuthor()).isEqualTo("ada");
     }

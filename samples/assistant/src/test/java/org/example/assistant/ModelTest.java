@@ -84,7 +84,7 @@ class ModelTest {
         MODEL.next().say("It is on Friday now.");
 
         assertThat(answer.join()).startsWith("200").contains("It is on Friday now.");
-        ada.awaitNotes("We all meet on Friday.\n");
+        assertThat(ada.accept("Monday>Friday")).isEqualTo("We all meet on Friday.\n");
     }
 
     @Test
@@ -94,13 +94,14 @@ class ModelTest {
         Turn turn = MODEL.next();
         assertThat(turn.request().toString()).contains("We meet on {Monday}.");
         turn.stream("- bo", "ots\n- **wa", "rm");
-        await().atMost(Ada.PATIENCE).until(() -> ada.markdown().contains("boots") && ada.sees("Assistant is writing"));
-        ada.replace("boots", "dry boots");
+        await().atMost(Ada.PATIENCE)
+                .until(() -> ada.suggestions().toString().contains("boots") && ada.sees("Assistant is writing"));
+        ada.typeBefore("boots", "dry ");
         turn.stream("** socks");
         turn.endStream();
 
         assertThat(answer.join()).startsWith("200");
-        ada.awaitNotes("We meet on {Monday}.\n\n- dry boots\n- **warm** socks\n");
+        assertThat(ada.accept(">boots\nwarm socks\n")).isEqualTo("We meet on {Monday}.\n\n- dry boots\n- **warm** socks\n");
         await().atMost(Ada.PATIENCE).until(() -> !ada.sees("Assistant is writing"));
     }
 
@@ -111,7 +112,7 @@ class ModelTest {
         turn.stream("Short.", " Long".repeat(5000), " End.");
 
         assertThat(answer.join()).startsWith("502").contains("the assistant may fill them up to 20000");
-        ada.awaitNotes("We meet on Monday.\n\nShort.\n");
+        assertThat(ada.accept(">Short.\n")).isEqualTo("We meet on Monday.\n\nShort.\n");
         turn.exchange().close();
     }
 
