@@ -133,5 +133,10 @@ class TypeScriptSchemaIT {
         assertThat(TreeSchema.read(JsonValue.parse(lines.get(4)))).isEqualTo(ARCHIVE.schema());
         assertThat(lines.get(5)).isEqualTo("OPEN,DONE date integer");
         assertThat(lines.get(6)).isEqualTo(lines.get(3));
+
+        // The generated JavaScript replaces what the compiler has written.
+        TypeScriptSchema.of(TYPE).asJavaScript().write(folder.resolve("schema.js"));
+        TypeScriptSchema.of(TYPE).asJavaScript().withFormats().write(folder.resolve("formats.js"));
+        assertThat(ProcessCommand.of("node", "program.js").folder(folder).run().lines()).isEqualTo(lines);
     }
 }

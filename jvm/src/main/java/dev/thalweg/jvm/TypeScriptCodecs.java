@@ -94,7 +94,8 @@ final class TypeScriptCodecs {
         // A record can have the name Object.
         source.declare("export const " + name + " = "
                 + (formats == null ? codec : "globalThis.Object.assign(" + codec + ", { formats: " + formats + " })")
-                + ";\nexport type " + name + " = " + source.importedType("TypeOf") + "<typeof " + name + ">;");
+                + ";" + source.ifTyped(
+                        "\nexport type " + name + " = " + source.importedType("TypeOf") + "<typeof " + name + ">;"));
         records.put(record.type(), name);
         return name;
     }

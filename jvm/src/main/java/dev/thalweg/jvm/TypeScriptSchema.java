@@ -32,12 +32,14 @@ public final class TypeScriptSchema {
     private final int release;
     private final String module;
     private final boolean formats;
+    private final boolean typed;
 
-    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module, boolean formats) {
+    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module, boolean formats, boolean typed) {
         this.release = release;
         this.parts = parts;
         this.module = module;
         this.formats = formats;
+        this.typed = typed;
     }
 
     /**
@@ -51,12 +53,12 @@ public final class TypeScriptSchema {
             throw new IllegalArgumentException("the type has only a ContainerSchema: declare its parts with "
                     + "DocumentType.of(parts -> ...)");
         }
-        return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full", false);
+        return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full", false, true);
     }
 
     /** Returns a copy that imports another module. It must be that of the page's client, such as {@code thalweg}. */
     public TypeScriptSchema importing(String module) {
-        return new TypeScriptSchema(parts, release, module, formats);
+        return new TypeScriptSchema(parts, release, module, formats, typed);
     }
 
     /**
@@ -65,7 +67,15 @@ public final class TypeScriptSchema {
      * decimals and integers, and which {@code thalweg/forms} uses. The stored schemas stay the same.
      */
     public TypeScriptSchema withFormats() {
-        return new TypeScriptSchema(parts, release, module, true);
+        return new TypeScriptSchema(parts, release, module, true, typed);
+    }
+
+    /**
+     * Returns a copy whose module is JavaScript, which browsers load without a compiler. A backend can respond with its
+     * {@link #text}.
+     */
+    public TypeScriptSchema asJavaScript() {
+        return new TypeScriptSchema(parts, release, module, formats, false);
     }
 
     /**
@@ -74,7 +84,7 @@ public final class TypeScriptSchema {
      * @throws IllegalArgumentException if a part is a data structure that JavaScript does not have
      */
     public String text() {
-        TypeScriptSource source = new TypeScriptSource(formats);
+        TypeScriptSource source = new TypeScriptSource(formats, typed);
         TypeScriptCodecs codecs = new TypeScriptCodecs(source);
         TypeScriptTrees trees = new TypeScriptTrees(source, release > 0);
         List<String> objects = new ArrayList<>();
@@ -154,7 +164,8 @@ public final class TypeScriptSchema {
      * Writes the module of a type that a static field holds. The field can be private.
      *
      * @param arguments the class and the field, such as {@code org.example.Board.TYPE}; the file; and optionally the
-     *                  {@linkplain #importing module to import}, and {@code --formats} for {@link #withFormats}
+     *                  {@linkplain #importing module to import}, and {@code --formats} for {@link #withFormats}. A
+     *                  file whose name ends with {@code .js} or {@code .mjs} gets {@linkplain #asJavaScript JavaScript}
      * @throws IllegalArgumentException if there is no such field
      */
     public static void main(String... arguments) throws IOException {
@@ -166,6 +177,7 @@ public final class TypeScriptSchema {
         }
         TypeScriptSchema schema = of(constant(values.get(0)));
         schema = formats ? schema.withFormats() : schema;
+        schema = values.get(1).endsWith(".js") || values.get(1).endsWith(".mjs") ? schema.asJavaScript() : schema;
         (values.size() == 3 ? schema.importing(values.get(2)) : schema).write(Path.of(values.get(1)));
     }
 

@@ -41,14 +41,24 @@ final class TypeScriptSource {
             BigInteger.class, Year.class);
 
     private final boolean formats;
+    private final boolean typed;
     private final Set<String> imports = new TreeSet<>();
     private final Set<String> names = new HashSet<>();
     private final Map<Class<?>, String> unions = new HashMap<>();
     private final List<String> declarations = new ArrayList<>();
 
-    /** @param formats see {@link TypeScriptSchema#withFormats} */
-    TypeScriptSource(boolean formats) {
+    /**
+     * @param formats see {@link TypeScriptSchema#withFormats}
+     * @param typed   false for JavaScript
+     */
+    TypeScriptSource(boolean formats, boolean typed) {
         this.formats = formats;
+        this.typed = typed;
+    }
+
+    /** Returns code that only TypeScript has, or nothing for JavaScript. */
+    String ifTyped(String code) {
+        return typed ? code : "";
     }
 
     /** Imports a value, and returns its name. */
@@ -57,9 +67,11 @@ final class TypeScriptSource {
         return name;
     }
 
-    /** Imports a type, and returns its name. */
+    /** Imports a type unless the module is JavaScript, and returns its name. */
     String importedType(String name) {
-        imports.add("type " + name);
+        if (typed) {
+            imports.add("type " + name);
+        }
         return name;
     }
 
@@ -79,9 +91,13 @@ final class TypeScriptSource {
     String union(Class<?> type, List<String> members) {
         return unions.computeIfAbsent(type, absent -> {
             String name = typeName(type.getSimpleName());
-            declare("export type " + name + " = " + (members.isEmpty() ? "never" : String.join(" | ", members)) + ";"
-                    + (formats && type.isEnum()
-                            ? "\nexport const " + name + " = [" + String.join(", ", members) + "] as const;" : ""));
+            String union = members.isEmpty() ? "never" : String.join(" | ", members);
+            String values = "[" + String.join(", ", members) + "]" + ifTyped(" as const");
+            String code = ifTyped("export type " + name + " = " + union + ";\n")
+                    + (formats && type.isEnum() ? "export const " + name + " = " + values + ";" : "");
+            if (!code.isEmpty()) {
+                declare(code.strip());
+            }
             return name;
         });
     }
@@ -102,7 +118,7 @@ final class TypeScriptSource {
                 members.add(property(property) + ": " + value);
             }
         });
-        return formats && !members.isEmpty() ? block(members) + " as const" : null;
+        return formats && !members.isEmpty() ? block(members) + ifTyped(" as const") : null;
     }
 
     /** Returns the literals of an enum's constants, as they are stored. */

@@ -92,7 +92,8 @@ final class TypeScriptTrees {
         }
         List<String> literals = TypeScriptSource.literals(values,
                 constant -> ((TreeContent.Json) type.content((T) constant)).value());
-        return leaf + " as " + source.importedType("LeafSchema") + "<" + source.union(values, literals) + ">";
+        String union = source.union(values, literals);
+        return leaf + source.ifTyped(" as " + source.importedType("LeafSchema") + "<" + union + ">");
     }
 
     private static boolean contains(TreeType<?> type, String name, Set<TreeType<?>> visited) {
@@ -123,11 +124,12 @@ final class TypeScriptTrees {
                 ? fields(of(type), object, factory, recursive, values)
                 : allowed(of(type).children().get(0), factory, recursive);
         String formats = source.formats(values);
+        String modifiers = "static" + source.ifTyped(" readonly");
         source.declare("export class " + declared + " extends " + method + (recursive ? "Recursive(" : "(")
                 + TypeScriptSource.quoted(local) + ", " + contents
                 + (tolerant && node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
                 + ") {"
-                + (formats == null ? "" : "\n" + ("static readonly formats = " + formats + ";").indent(4)) + "}");
+                + (formats == null ? "" : "\n" + (modifiers + " formats = " + formats + ";").indent(4)) + "}");
         return declared;
     }
 

@@ -98,6 +98,16 @@ class TypeScriptSchemaTest {
     }
 
     @Test
+    void aJavaScriptFileGetsNoTypes() throws Exception {
+        Path file = folder.resolve("schema.js");
+        TypeScriptSchema.main(getClass().getName() + ".TYPE", file.toString(), "--formats");
+
+        TypeScriptSchema.of(TYPE).asJavaScript().withFormats().check(file);
+        assertThat(file).content().contains("export const Status = [\"OPEN\", \"DONE\"];", "static formats = {")
+                .doesNotContain("type ", " as ", "readonly");
+    }
+
+    @Test
     void mistakesAreNamed() {
         String name = getClass().getName();
         assertThatThrownBy(() -> TypeScriptSchema.main(name + ".TYPE")).hasMessageContaining("CLASS.FIELD FILE");
