@@ -1,5 +1,6 @@
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { Container } from "../thalweg.js";
+import { Buttons } from "./buttons.js";
 import { Field } from "./field.js";
 import { Note } from "./marks.js";
 import type { FormOptions, Problem } from "./options.js";
@@ -11,7 +12,7 @@ import type { Control } from "./values.js";
 const CONTROLS = ":is(input, textarea, select, output):is([name], [data-name]):not([data-unbound])";
 const UNBOUND_TYPES = new Set(["hidden", "submit", "reset", "button", "image", "file", "password"]);
 /* The elements whose arrival or removal matters. */
-const RELEVANT = `${CONTROLS}, option, [data-rows], [data-add], [data-remove], [data-move]`;
+const RELEVANT = `${CONTROLS}, option, [data-rows], [data-add], [data-remove], [data-move], [data-set]`;
 
 const forms = new WeakMap<Element, Form>();
 
@@ -43,6 +44,7 @@ export class Form {
     readonly #rows = new Map<Element, Rows>();
     readonly #unknown = new Set<string>();
     readonly #problem: Note;
+    readonly #buttons: Buttons;
     readonly #unsubscribe: Unsubscribe;
 
     /**
@@ -57,6 +59,7 @@ export class Form {
         this.part = list ? list.form.part : options.part ?? partOf(this.container, source.structure);
         this.page = pageOf(this.container);
         this.#problem = new Note("error", [], () => this.noteFor("error", ""), (note) => root.append(note));
+        this.#buttons = new Buttons(this);
         forms.set(root, this);
         formOf(root.parentElement, false)?.scan();
         const observer = new MutationObserver((records) => records.some((record) => this.#matters(record)) && this.scan());
@@ -121,6 +124,7 @@ export class Form {
         lists.forEach((list) => this.#rows.has(list) || this.#rows.set(list, new Rows(this, list)));
         this.#rows.forEach((rows) => rows.findButtons());
         this.list?.findRowButtons(this);
+        this.#buttons.find();
         this.refresh();
     }
 
@@ -139,8 +143,13 @@ export class Form {
         this.#rows.forEach((rows) => rows.forms().forEach((form) => form.#visit(visitor)));
     }
 
-    #submit(event: SubmitEvent): void {
+    /** Writes what the user has typed, also in rows. */
+    commit(): void {
         this.#visit((form) => form.#fields.forEach((field) => field.commit()));
+    }
+
+    #submit(event: SubmitEvent): void {
+        this.commit();
         // The Enter key would load the page again.
         const { root } = this;
         if (event.target === root && !root.hasAttribute("action") && !root.hasAttribute("method") && !event.submitter?.matches("[formaction], [formmethod]")) {
@@ -153,6 +162,7 @@ export class Form {
         this.#fields.forEach((field) => field.refresh());
         this.#rows.forEach((rows) => rows.refresh());
         this.list?.refreshButtons(this);
+        this.#buttons.refresh();
     }
 
     refreshAll(): void {
@@ -196,6 +206,7 @@ export class Form {
             this.#unsubscribe();
             this.#fields.forEach((field) => field.close());
             this.#rows.forEach((rows) => rows.close());
+            this.#buttons.close();
             this.#fields.clear();
             this.#rows.clear();
             this.showProblem(undefined);

@@ -35,7 +35,7 @@ export interface CommonOptions {
 export interface FormOptions extends CommonOptions {
     readonly value: FormValue;
     /**
-     * Returns false for a control or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway.
+     * Returns false for a field or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway.
      *
      * @param owner the option `value`, or the node of a row
      */

@@ -344,6 +344,33 @@ class FormsIT {
     }
 
     @Test
+    void buttonsSetFieldsOfAValidForm() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate("""
+                () => document.forms[0].insertAdjacentHTML("beforeend", `
+                    <button type="button" data-set="priority" value="HIGH"><b>Raise</b></button>
+                    <button type="button" data-set="urgent" value="true" formnovalidate>Hurry</button>
+                    <button type="button" data-set="budget" value="9999">Double</button>
+                    <button type="button" data-set="budget">Cancel</button>
+                    <button type="button" data-set="bugdet" value="1">Misspelled</button>`)""");
+        ada.getByText("Double").click();
+        assertThat(ada.locator("[role=alert]")).hasText(TOO_MUCH);
+        ada.getByText("Misspelled").click();
+        assertThat(ada.locator("[role=alert]")).containsText("was \"bugdet\"");
+        type(control(ada, "budget"), "8");
+        ada.getByText("Cancel").dispatchEvent("click");
+        assertThat(control(ada, "budget")).hasValue("");
+
+        type(control(ada, "budget"), "8x");
+        ada.getByText("Raise").dispatchEvent("click");
+        assertThat(control(ada, "budget")).isFocused();
+        ada.getByText("Hurry").click();
+        assertThat(ada.getByText("Raise")).isDisabled();
+        awaitStored(order -> List.of(order.priority(), order.urgent(), order.budget()),
+                List.of(Priority.LOW, true, Optional.empty()));
+    }
+
+    @Test
     void aDraftIsSavedAsAWhole() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate("async () => bind(window.draft = await openDraft())");
