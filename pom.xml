@@ -852,6 +852,12 @@
     <profile>
       <!-- What "./dev release" adds to every library. -->
       <id>release</id>
+      <modules>
+        <module>integrations/webjar</module>
+      </modules>
+      <properties>
+        <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -917,6 +923,8 @@
       <modules>
         <module>samples/board</module>
         <module>samples/assistant</module>
+        <module>integrations/webjar</module>
+        <module>samples/approval</module>
         <module>e2e/instances</module>
       </modules>
       <properties>
@@ -942,6 +950,24 @@
       <modules>
         <module>samples/assistant</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Likewise, together with the profile webjar. -->
+      <id>approval</id>
+      <modules>
+        <module>samples/approval</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- The WebJar needs npm and the whole npm package, which other builds leave out. -->
+      <id>webjar</id>
+      <modules>
+        <module>integrations/webjar</module>
+      </modules>
+      <properties>
+        <thalweg.web.groups>module,integrations</thalweg.web.groups>
+        <thalweg.phase.integrations>process-resources</thalweg.phase.integrations>
+      </properties>
     </profile>
     <profile>
       <!-- For the benchmark of the shared port. -->

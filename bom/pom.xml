@@ -121,6 +121,11 @@
       </dependency>
       <dependency>
         <groupId>dev.thalweg</groupId>
+        <artifactId>thalweg-webjar</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.thalweg</groupId>
         <artifactId>thalweg-server-stub</artifactId>
         <version>${project.version}</version>
       </dependency>

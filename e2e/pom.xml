@@ -234,6 +234,20 @@
           </exclusions>
         </dependency>
         <dependency>
+          <!-- Only for the build order: ApprovalSampleIT runs its jar. -->
+          <groupId>org.example</groupId>
+          <artifactId>approval</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <!-- Only for the build order: SpringInstancesIT runs its jar. -->
           <groupId>org.example</groupId>
           <artifactId>instances</artifactId>

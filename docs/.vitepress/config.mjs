@@ -19,6 +19,7 @@ const sidebar = [
       page("React", "react"),
       page("Vue and Angular", "vue-and-angular"),
       page("Forms", "forms"),
+      page("Pages without npm", "webjar"),
       page("Kotlin", "kotlin"),
     ], false),
     section("Data structures", [

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -50,6 +51,12 @@ public final class WebBeans {
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service) {
         return new PageRoutes(properties, tokens, service.address()).routes();
+    }
+
+    @Bean
+    @ConditionalOnResource(resources = WebJarFiles.LOCATION + "importmap.js")
+    WebJarFiles thalwegWebJar() {
+        return new WebJarFiles();
     }
 
     @Bean

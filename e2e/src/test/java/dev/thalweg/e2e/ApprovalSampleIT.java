@@ -1,0 +1,156 @@
+package dev.thalweg.e2e;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
+import com.microsoft.playwright.options.AriaRole;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script and the pages of the sample "approval", and with them the WebJar. The sample's own tests cover its rule. */
+@Tag("interop")
+class ApprovalSampleIT {
+    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+    private static final String PASSWORD = "only-for-this-test";
+    private static final String REASON = "The old level no longer holds its calibration.";
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    @Test
+    void twoUsersFillInDiscussAndApproveARequest(@TempDir Path data) throws Exception {
+        // The WebJar is empty without these packages.
+        Samples.install("integrations/js");
+        ProcessCommand run = ProcessCommand.of(ROOT.resolve("samples/approval/run").toString(),
+                "--approval.data=" + data, "--approval.password=" + PASSWORD, "--server.port=0")
+                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                .limit(Duration.ofMinutes(4));
+        try (ChildProcess sample = run.start()) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address, "ada");
+            createRequest(ada);
+            Page grace = logIn(ada.url(), "grace");
+            fillIn(ada, grace);
+            discuss(ada, grace);
+            inspect(ada, "draft");
+            approve(ada, grace);
+            inspect(grace, "approved");
+
+            // The row is written after the lock.
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+                ada.navigate(address);
+                return ada.locator("tr").last().innerText().contains("APPROVED");
+            });
+            assertThat(ada.locator("td")).hasText(new String[] {"Survey kit <2031>", "ada", "APPROVED", "€1,437.90"});
+            inspect(ada, "list");
+            grace.navigate("about:blank");
+        }
+    }
+
+    private Page logIn(String address, String user) {
+        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1180, 720));
+        page.getByLabel("Username").fill(user);
+        enter(page.getByLabel("Password"), PASSWORD);
+        return page;
+    }
+
+    private static void createRequest(Page ada) {
+        List<Response> responses = new ArrayList<>();
+        ada.onResponse(responses::add);
+        button(ada, "New request").click();
+        assertThat(ada.locator("#connection")).hasText("Saved");
+        assertThat(headers(responses, "/importmap.js")).containsEntry("cache-control", "no-cache")
+                .doesNotContainKey("last-modified");
+        assertThat(headers(responses, "/thalweg-full.js")).containsEntry("content-encoding", "gzip")
+                .containsEntry("cache-control", "max-age=31536000, public, immutable");
+    }
+
+    private static Map<String, String> headers(List<Response> responses, String file) {
+        return responses.stream().filter(response -> response.url().endsWith(file)).findFirst().orElseThrow()
+                .allHeaders();
+    }
+
+    private static void fillIn(Page ada, Page grace) {
+        button(ada, "Submit").click();
+        assertThat(ada.getByLabel("Title")).hasAccessibleDescription("Enter a title first.");
+        enter(ada.getByLabel("Title"), "Survey kit <2031>");
+        enter(ada.getByLabel("Needed by"), "2031-03-14");
+        ada.locator("#reason").fill(REASON);
+        addItem(ada, "Automatic level", "1", "1190.00");
+        addItem(ada, "Levelling staff, 5 m", "2", "64.50");
+        assertThat(grace.locator("#total")).hasText("Total: €1,319.00");
+        addItem(grace, "Tripod", "1", "11890");
+        assertThat(grace.getByLabel("Price").last()).hasAccessibleDescription("The total is at most €10,000.");
+        assertThat(ada.getByLabel("Price").last()).hasValue("0.00");
+        enter(grace.getByLabel("Price").last(), "118.90");
+        assertThat(ada.locator("#total")).hasText("Total: €1,437.90");
+    }
+
+    private static void addItem(Page page, String article, String quantity, String price) {
+        button(page, "Add item").click();
+        enter(page.getByLabel("Article").last(), article);
+        enter(page.getByLabel("Quantity").last(), quantity);
+        enter(page.getByLabel("Price").last(), price);
+    }
+
+    private static void discuss(Page ada, Page grace) {
+        grace.locator("#reason").evaluate("text => text.setSelectionRange(4, 13)");
+        comment(grace, "Can it be repaired?");
+        button(ada, "Reply").click();
+        comment(ada, "The workshop says no.");
+        assertThat(grace.locator("article :is(q, p)"))
+                .hasText(new String[] {"old level", "grace Can it be repaired?", "ada The workshop says no."});
+        grace.getByLabel("Price").last().focus();
+        assertThat(ada.locator(".thalweg-editor")).hasText("grace");
+        assertThat(ada.getByLabel("History")).containsText("ada commented");
+        assertThat(ada.getByLabel("History")).containsText("grace set the price of item 3 to “118.90”");
+    }
+
+    private static void approve(Page ada, Page grace) {
+        button(ada, "Submit").click();
+        assertThat(grace.locator("#reason")).isDisabled();
+        assertThat(button(ada, "Approve")).hasCount(0);
+        button(grace, "Approve").click();
+        for (Page page : List.of(ada, grace)) {
+            assertThat(page.locator("#connection")).hasText("Locked");
+        }
+        comment(grace, "Please order it this week.");
+        assertThat(ada.locator("article q")).hasText(new String[] {REASON, "old level"});
+        assertThat(grace.getByLabel("History")).containsText("grace approved it");
+    }
+
+    private static void comment(Page page, String body) {
+        page.locator("[name=body]").fill(body);
+        button(page, "Send").click();
+    }
+
+    private static void enter(Locator control, String text) {
+        control.fill(text);
+        control.press("Enter");
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+    }
+
+    private static void inspect(Page page, String state) throws IOException {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/approval-" + state + ".png")));
+        Axe.findsNothingSerious(page, state);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.thalweg.spring.internal;
+
+import java.time.Duration;
+import org.springframework.http.CacheControl;
+import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.resource.EncodedResourceResolver;
+
+/**
+ * Serves {@code thalweg-webjar}. Its modules are in a folder that is named after their content, so browsers can keep them.
+ * Only the script with the import map, which has that name, is requested for each page.
+ */
+final class WebJarFiles implements WebMvcConfigurer {
+    static final String LOCATION = "classpath:/META-INF/resources/webjars/thalweg/";
+
+    @Override
+    public void addResourceHandlers(ResourceHandlerRegistry registry) {
+        // The files of all releases have the same date, so a browser that asked with it would keep an outdated script.
+        registry.addResourceHandler("/webjars/thalweg/*.js").addResourceLocations(LOCATION)
+                .setCacheControl(CacheControl.noCache()).setUseLastModified(false);
+        registry.addResourceHandler("/webjars/thalweg/**").addResourceLocations(LOCATION)
+                .setCacheControl(CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable())
+                .resourceChain(true).addResolver(new EncodedResourceResolver());
+    }
+}
