@@ -47,6 +47,7 @@ const sidebar = [
       page("CodeMirror", "editors/codemirror"),
       page("Quill", "editors/quill"),
       page("Comments", "comments"),
+      page("Suggestions", "suggestions"),
       page("Options of editors", "editors"),
       page("Rich text in Java", "editors/java"),
       page("Coming from Yjs", "editors/yjs"),

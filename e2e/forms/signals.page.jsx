@@ -6,6 +6,8 @@ import * as angular from "thalweg/angular";
 import { injectComments } from "thalweg/comments/angular";
 import { useComments } from "thalweg/comments/vue";
 import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
+import { injectSuggestions } from "thalweg/suggestions/angular";
+import { useSuggestions } from "thalweg/suggestions/vue";
 import "thalweg/testing";
 import * as vue from "thalweg/vue";
 import { createApp, createSSRApp, effectScope, shallowRef } from "vue";
@@ -24,7 +26,7 @@ const FRAMEWORKS = {
     async vue(client) {
         const app = createApp({}).use(vue.ThalwegProvider, { client });
         const scope = effectScope();
-        const functions = { ...vue, useComments };
+        const functions = { ...vue, useComments, useSuggestions };
         return {
             call: (name, ...parameters) => app.runWithContext(() => scope.run(() => functions[`use${name}`](...parameters))),
             read: (ref) => ref.value,
@@ -38,7 +40,7 @@ const FRAMEWORKS = {
     },
     async angular(client) {
         const injector = createEnvironmentInjector([angular.provideThalweg(client)], (await createApplication()).injector);
-        const functions = { ...angular, injectComments };
+        const functions = { ...angular, injectComments, injectSuggestions };
         return {
             call: (name, ...parameters) => runInInjectionContext(injector, () => functions[`inject${name}`](...parameters)),
             read: (each) => each(),
@@ -88,6 +90,7 @@ window.scenario = async (framework) => {
     const note = call("Structure", container, () => read(files)?.note, SharedString);
     const photo = call("BlobUrl", container, () => read(files)?.photo);
     const threads = call("Comments", () => parts() && { container: read(container), text: parts().text, user: { id: "Ada", name: "Ada" } });
+    const suggested = call("Suggestions", () => parts() && { container: read(container), text: parts().text, user: { id: "Ada", name: "Ada" } });
     const input = document.body.appendChild(document.createElement("textarea"));
     const [allowed, setAllowed] = state(true);
     call("Input", view(input), () => parts() && { container: read(container), text: parts().text, editable: allowed });
@@ -125,6 +128,10 @@ window.scenario = async (framework) => {
     await shows(() => bytes, "pixels");
     read(threads).comments.add({ from: 0, to: 4 }, "Which?");
     await shows(() => read(threads).threads.map(({ quote }) => quote), ["some"]);
+    read(suggested).suggestions.suggest([{ retain: 10 }, { insert: " more" }]);
+    read(suggested).suggestions.suggesting = true;
+    await shows(() => [read(suggested).list.map(({ inserted }) => inserted), read(suggested).suggesting], [[" more"], true]);
+    await read(container).synced();
 
     const previous = read(container);
     const next = await ada.open("garden", schema);
@@ -132,7 +139,7 @@ window.scenario = async (framework) => {
     replace({ container: next, cause: "restored", unsentEdits: [] });
     await shows(() => [read(container) === next, read(status).replaced?.cause], [true, "restored"]);
     his[1].title = "weed";
-    await shows(() => [read(title), read(threads).threads.length], ["weed", 1]);
+    await shows(() => [read(title), read(threads).threads.length, read(suggested).list.length], ["weed", 1, 1]);
     await shows(() => bob.presence.latest("tool").others().map(({ id, value }) => [id, value]), [[next.presence.myself, "rake"]]);
 
     destroy();

@@ -18,6 +18,7 @@ import {
 import {
     ClientSuspense, ThalwegProvider, useBlobUrl, useClient, useDocument, usePresence, useStatus, useStructure, useText, useTree, useValue,
 } from "thalweg/react";
+import { useSuggestions } from "thalweg/suggestions/react";
 import { WebSocket as webSocket } from "ws";
 
 const [url, emptyUrl, folder] = process.argv.slice(2);
@@ -403,6 +404,29 @@ const tests = {
         text.removeText(3, 8);
         await show("true two 2 true");
         assert.equal(seen.Ada.comments, comments);
+    },
+
+    async suggestions() {
+        const suggested = { initialObjects: { text: SharedString } };
+        const seen = {};
+        function List({ name }) {
+            const container = useDocument(id, suggested);
+            const { text } = container.initialObjects;
+            const { suggestions, list, suggesting } = useSuggestions({ container, text, user: { id: name, name } });
+            seen[name] = { text, suggestions, renders: (seen[name]?.renders ?? 0) + 1 };
+            return `${suggesting} ${list.map(({ author, inserted }) => `${author.name} ${inserted}`)}`;
+        }
+        const [ada, ben] = ["Ada", "Ben"].map((name) => mount(clientOf(name), h(List, { name })));
+        await Promise.all([ada.shows("false "), ben.shows("false ")]);
+        seen.Ada.suggestions.suggesting = true;
+        seen.Ada.suggestions.suggest([{ insert: "new" }]);
+        await Promise.all([ada.shows("true Ada new"), ben.shows("false Ada new")]);
+        const { renders } = seen.Ben;
+        seen.Ada.text.insertText(0, "all ");
+        await until(() => seen.Ben.text.getText() === "all new");
+        assert.equal(seen.Ben.renders, renders);
+        seen.Ben.suggestions.acceptAll();
+        await ada.shows("true ");
     },
 
     async text() {

@@ -79,7 +79,6 @@ export function collaborativeText(text: Text): CollaborativeText {
 interface Parts {
     readonly initialObjects?: object;
     canEdit?(part: string): boolean;
-    canSuggest?(part: string): boolean;
     on(event: "connected" | "channelAttached", listener: () => void): () => void;
 }
 
@@ -92,9 +91,8 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
         throw Object.assign(new TypeError(`part must be an initial object of the option container, was ${options.part}`), { code: "argument" });
     }
     const part = options.part ?? Object.entries(objects).find(([, object]) => object === options.text)?.[0];
-    const method = suggester ? "canSuggest" : "canEdit";
-    return () => options.readOnly === true || text.readOnly || part !== undefined && container?.[method]?.(part) === false
-        || suggester?.writable() === false;
+    return () => options.readOnly === true || text.readOnly
+        || (suggester ? !suggester.writable() : part !== undefined && container?.canEdit?.(part) === false);
 }
 
 /** Connects one editor to a text. */

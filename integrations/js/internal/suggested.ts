@@ -20,6 +20,7 @@ export interface Translation {
 /** What a binding needs of a `Suggestions`. */
 export interface Suggester {
     readonly text: CollaborativeText;
+    readonly part: string | undefined;
     /** Whether the user may edit or suggest. */
     writable(): boolean;
     /** Returns undefined unless the user is suggesting. */

@@ -31,8 +31,8 @@ export interface CollaborationOptions extends BindingOptions {
  */
 export function collaboration(options: CollaborationOptions): Plugin {
     const suggester = options.suggestions && suggesters.get(options.suggestions);
-    if (options.suggestions !== undefined && suggester?.text !== collaborativeText(options.text)) {
-        throw Object.assign(new TypeError("suggestions must be an instance of Suggestions for the same text"), { code: "argument" });
+    if (options.suggestions !== undefined && (suggester?.text !== collaborativeText(options.text) || (options.part ?? suggester.part) !== suggester.part)) {
+        throw Object.assign(new TypeError("suggestions must be an instance of Suggestions for the same text and part"), { code: "argument" });
     }
     const isReadOnly = readOnlyCheck(options, suggester);
     const policy = new Policy(options);

@@ -21,7 +21,7 @@ export interface SuggestedContainer {
     readonly initialObjects: object;
     readonly disposed: boolean;
     canEdit(part: string): boolean;
-    canSuggest?(part: string): boolean;
+    canSuggest(part: string): boolean;
     edit(edits: () => void): void;
     onReadOnlyChanged(listener: () => void): () => void;
     on(event: "connected" | "closed", listener: () => void): () => void;
@@ -86,6 +86,7 @@ export class Suggestions {
         runsOf.set(this, this.#runs);
         suggesters.set(this, {
             text: this.#text,
+            part: this.#part,
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             translate: (edits) => (this.suggesting ? translate(this.#text, edits, this.#user!) : undefined),
             editors: this.#editors,
@@ -93,7 +94,7 @@ export class Suggestions {
     }
 
     #may(right: "canEdit" | "canSuggest"): boolean {
-        return !this.#container.disposed && !this.#text.readOnly && (this.#part === undefined || this.#container[right]?.(this.#part) === true);
+        return !this.#container.disposed && !this.#text.readOnly && (this.#part === undefined || this.#container[right](this.#part));
     }
 
     /** Whether this client may change the text directly, and accept and decline all suggestions. */

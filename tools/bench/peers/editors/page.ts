@@ -8,12 +8,15 @@ import { commentHighlights } from "thalweg/comments/prosemirror";
 import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
 import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/prosemirror";
+import { Suggestions } from "thalweg/suggestions";
+import { suggestionHighlights } from "thalweg/suggestions/prosemirror";
 import "thalweg/testing";
 import { initProseMirrorDoc, prosemirrorToYXmlFragment, ySyncPlugin, yUndoPlugin } from "y-prosemirror";
 import * as Y from "yjs";
 
 const LETTERS_PER_PARAGRAPH = 20;
 const THREADS = 1000;
+const SUGGESTIONS = 1000;
 const SENTENCE = "The ferry leaves the harbour at noon and is back by evening.";
 
 const schema = new Schema({
@@ -81,35 +84,54 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
         };
     },
 
-    string: (doc) => sharedString(doc, 0),
-    threads: (doc) => sharedString(doc, THREADS),
-};
+    string: (doc) => sharedString(doc, ({ initialObjects: { text } }) => view([collaboration({ text })])),
 
-/* Spreads threads evenly over the paragraphs. The first of each is on the word into which is typed. */
-function addThreads(comments: Comments, paragraphs: number, count: number): void {
-    const words = [...SENTENCE.matchAll(/\w+/g)];
-    for (let i = 0; i < count; i++) {
-        const { 0: word, index } = words[(5 + Math.floor(i / paragraphs)) % words.length]!;
-        const from = i % paragraphs * (SENTENCE.length + 2) + 1 + index;
-        comments.add({ from, to: from + word.length }, "Is that so?");
-    }
-}
-
-async function sharedString(doc: Node, threads: number): Promise<Pair> {
-    const service = ThalwegClient.inMemory();
-    const [ada, bob] = [service.client("ada", { summaries: false }), service.client("bob", { summaries: false })];
-    const open = async (client: ThalwegClient) => {
-        const container = await client.open("text", { initialObjects: { text: SharedString, comments: SharedMap } },
-            { initialize: ({ text }) => void setInitialContent(text, doc) });
+    threads: (doc) => sharedString(doc, (container, isSender) => {
         const { text } = container.initialObjects;
-        if (threads === 0) {
-            return view([collaboration({ text })]);
-        }
         const comments = new Comments({ container, text, user: { id: "ada", name: "Ada" } });
-        addThreads(comments, doc.childCount, client === ada ? threads : 0);
+        wordsOf(doc.childCount, isSender ? THREADS : 0).forEach((word) => comments.add(word, "Is that so?"));
         comments.on("changed", () => comments.threads());
         return view([collaboration({ text }), commentHighlights({ comments, onSelect() {} })]);
-    };
+    }, { ".thalweg-comment": THREADS }),
+
+    editing: (doc) => withSuggestions(doc, false),
+    suggesting: (doc) => withSuggestions(doc, true),
+};
+
+/* Returns words that are spread evenly over the paragraphs. The first of each is the word into which is typed. */
+function wordsOf(paragraphs: number, count: number): { from: number; to: number }[] {
+    const words = [...SENTENCE.matchAll(/\w+/g)];
+    return Array.from({ length: count }, (_, i) => {
+        const { 0: word, index } = words[(5 + Math.floor(i / paragraphs)) % words.length]!;
+        const from = i % paragraphs * (SENTENCE.length + 2) + 1 + index;
+        return { from, to: from + word.length };
+    });
+}
+
+/* Another user has suggested to replace each of the words. */
+function withSuggestions(doc: Node, suggesting: boolean): Promise<Pair> {
+    return sharedString(doc, (container, isSender) => {
+        const { text } = container.initialObjects;
+        const reviewer = new Suggestions({ container, text, user: { id: "eve", name: "Eve" } });
+        for (const { from, to } of wordsOf(doc.childCount, isSender ? SUGGESTIONS : 0).sort((one, other) => other.from - one.from)) {
+            reviewer.suggest([{ retain: from }, { delete: to - from }, { insert: "x" }]);
+        }
+        const suggestions = new Suggestions({ container, text, user: { id: "ada", name: "Ada" } });
+        suggestions.suggesting = suggesting;
+        suggestions.on("changed", () => suggestions.list());
+        return view([collaboration({ text, suggestions }), suggestionHighlights({ suggestions, onSelect() {} })]);
+    }, { ".thalweg-insertion": SUGGESTIONS, ".thalweg-deletion": SUGGESTIONS });
+}
+
+const PARTS = { initialObjects: { text: SharedString, comments: SharedMap } };
+const openDocument = (client: ThalwegClient, doc: Node) => client.open("text", PARTS, { initialize: ({ text }) => void setInitialContent(text, doc) });
+
+/** @param highlights how many elements of each selector the editors must have */
+async function sharedString(doc: Node, edit: (container: Awaited<ReturnType<typeof openDocument>>, isSender: boolean) => EditorView,
+    highlights: Record<string, number> = {}): Promise<Pair> {
+    const service = ThalwegClient.inMemory();
+    const [ada, bob] = [service.client("ada", { summaries: false }), service.client("bob", { summaries: false })];
+    const open = async (client: ThalwegClient) => edit(await openDocument(client, doc), client === ada);
     const run = async (client?: ThalwegClient) => {
         service.resume(client);
         await service.settled();
@@ -117,8 +139,10 @@ async function sharedString(doc: Node, threads: number): Promise<Pair> {
     };
     const [sender, receiver] = [await open(ada), await open(bob)];
     await run();
-    if ([sender, receiver].some(({ dom }) => dom.querySelectorAll(".thalweg-comment").length !== threads)) {
-        throw new Error(`an editor does not highlight ${threads} threads`);
+    for (const [selector, count] of Object.entries(highlights)) {
+        if ([sender, receiver].some(({ dom }) => dom.querySelectorAll(selector).length !== count)) {
+            throw new Error(`an editor does not have ${count} highlights ${selector}`);
+        }
     }
     return { sender, receiver, forward: () => run(ada), deliver: () => run(bob) };
 }

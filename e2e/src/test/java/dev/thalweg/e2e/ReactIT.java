@@ -29,7 +29,7 @@ class ReactIT {
                     empty.address(""), folder.toString()).folder(project).limit(LIMIT).run().lines())
                     .containsExactly("sharing", "hiding", "unsent", "failures", "two failures", "cards", "releases",
                             "sources", "status", "drafts", "presence", "client", "handles", "replacement", "server",
-                            "comments", "text");
+                            "comments", "suggestions", "text");
         }
     }
 

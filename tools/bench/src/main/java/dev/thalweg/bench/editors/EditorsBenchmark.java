@@ -26,8 +26,25 @@ import picocli.CommandLine.Option;
 public final class EditorsBenchmark implements Callable<Integer> {
     private static final Path MODULE = Path.of("web", "target", "module").toAbsolutePath();
     private static final Path OUTPUT = Path.of("tools", "bench", "target", "editors").toAbsolutePath();
-    private static final List<String> PRODUCTS = List.of("alone", "yjs", "text", "string");
     private static final int WARM_UP_ROUNDS = 2;
+    private static final Table PRODUCTS = new Table("editors", List.of("alone", "yjs", "text", "string"),
+            "ProseMirror alone | y-prosemirror | Thalweg, local-first text | Thalweg, SharedString");
+    private static final Table COMMENTS = new Table("comments", List.of("string", "threads"),
+            "no comments | 1,000 threads | ratio");
+    private static final Table SUGGESTIONS = new Table("suggestions", List.of("string", "editing", "suggesting"),
+            "no suggestions | 1,000, editing | 1,000, suggesting | ratio, editing | ratio, suggesting");
+
+    /** The name of a table in the page, the products of {@code page.ts} that it compares, and its columns. */
+    private record Table(String name, List<String> products, String columns) {
+        /** Whether the first product is the base for a ratio of each other one. */
+        boolean hasRatios() {
+            return !equals(PRODUCTS);
+        }
+
+        String header() {
+            return "| µs per keystroke | " + columns + " |\n|---|" + "--:|".repeat(columns.split("\\|", -1).length) + "\n";
+        }
+    }
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Rounds of keystrokes (default ${DEFAULT-VALUE}).")
     private int rounds;
@@ -35,28 +52,33 @@ public final class EditorsBenchmark implements Callable<Integer> {
     @Option(names = "--comments", description = "Compare a SharedString that has 1,000 threads of comments with one that has none.")
     private boolean comments;
 
+    @Option(names = "--suggestions", description = "Compare a SharedString that has 1,000 pending suggestions with one that has none.")
+    private boolean suggestions;
+
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
     private @Nullable Path page;
 
     @Override
     public Integer call() throws IOException {
         Rounds.check(rounds, page);
+        if (comments && suggestions) {
+            throw new IllegalArgumentException("choose either --comments or --suggestions");
+        }
+        Table kind = comments ? COMMENTS : suggestions ? SUGGESTIONS : PRODUCTS;
         Path program = bundle();
-        StringBuilder table = new StringBuilder(comments
-                ? "| µs per keystroke | no comments | 1,000 threads | ratio |\n|---|--:|--:|--:|\n"
-                : "| µs per keystroke | ProseMirror alone | y-prosemirror"
-                        + " | Thalweg, local-first text | Thalweg, SharedString |\n|---|--:|--:|--:|--:|\n");
+        StringBuilder table = new StringBuilder(kind.header());
         try (Browsers browsers = Browsers.launch(); BrowserContext context = browsers.browser().newContext()) {
             // No server is needed, but the in-memory service needs a secure context.
             context.route("http://localhost/", route -> route.fulfill(new Route.FulfillOptions()
                     .setContentType("text/html").setBody("<!doctype html><meta charset=utf-8>")));
-            table.append(rows(context, program, 100, 1_000))
-                    .append(comments ? rows(context, program, 1_000, 500) : rows(context, program, 5_000, 100));
+            table.append(rows(context, program, kind, 100, 1_000)).append(kind.hasRatios()
+                    ? rows(context, program, kind, 1_000, 500)
+                    : rows(context, program, kind, 5_000, 100));
         }
         System.out.print(table);
         if (page != null) {
-            dev.thalweg.bench.Page.replace(page, comments ? "comments" : "editors",
-                    "./dev bench editors " + (comments ? "--comments " : "") + "--rounds " + rounds, table.toString());
+            dev.thalweg.bench.Page.replace(page, kind.name(), "./dev bench editors "
+                    + (kind.hasRatios() ? "--" + kind.name() + " " : "") + "--rounds " + rounds, table.toString());
         }
         return 0;
     }
@@ -72,12 +94,12 @@ public final class EditorsBenchmark implements Callable<Integer> {
         return program;
     }
 
-    private String rows(BrowserContext context, Path program, int paragraphs, int keystrokes) {
+    private String rows(BrowserContext context, Path program, Table kind, int paragraphs, int keystrokes) {
         String title = String.format(Locale.ROOT, "| %,d paragraphs, ", paragraphs);
         StringBuilder local = new StringBuilder(title + "local |");
         StringBuilder remote = new StringBuilder(title + "remote |");
         List<double[]> all = new ArrayList<>();
-        for (String product : comments ? List.of("string", "threads") : PRODUCTS) {
+        for (String product : kind.products()) {
             double[] typing = new double[rounds];
             double[] receiving = new double[rounds];
             try (Page tab = context.newPage()) {
@@ -98,9 +120,9 @@ public final class EditorsBenchmark implements Callable<Integer> {
             all.add(typing);
             all.add(receiving);
         }
-        if (comments) {
-            local.append(ratio(all.get(2), all.get(0)));
-            remote.append(ratio(all.get(3), all.get(1)));
+        for (int i = 2; kind.hasRatios() && i < all.size(); i += 2) {
+            local.append(ratio(all.get(i), all.get(0)));
+            remote.append(ratio(all.get(i + 1), all.get(1)));
         }
         return local + "\n" + remote + "\n";
     }

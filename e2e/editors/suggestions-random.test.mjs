@@ -1,0 +1,138 @@
+// Users suggest random commands. Accepting everything must equal the direct edit, and declining everything the original.
+// usage: [SEED=first] [RUNS=count] node --preserve-symlinks suggestions-random.test.mjs
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { redo, undo } from "thalweg/prosemirror";
+import { baseOf } from "thalweg/suggestions";
+import { actions, near, START } from "./commands.mjs";
+import { generator, schema } from "./documents.mjs";
+import { assertDocument, Editor } from "./replicas.mjs";
+import { documentOf, openSuggested, SuggestingEditor } from "./suggested.mjs";
+
+const FIRST = Number(process.env.SEED ?? 1);
+const RUNS = Number(process.env.RUNS ?? 2);
+const NOTHING = () => false;
+
+/* Readers ignore the tags, so it is enough to leave out what is struck. */
+const accepted = (contents) => documentOf(contents.filter(({ attributes = {} }) => !Object.keys(attributes).some((key) => key.startsWith("$deletion:"))),
+    { withSuggestions: true });
+
+/* Returns a transaction of a random command at a random selection. Half of them are near the previous one. */
+function transactionOf(editor, random, place) {
+    for (;;) {
+        place.anchor = Math.min(random(2) ? place.anchor + random(4) : random(editor.doc.content.size + 1), editor.doc.content.size);
+        editor.select(near(editor.doc, place.anchor), near(editor.doc, random(3) > 0 ? place.anchor : place.anchor + random(12)));
+        const all = actions(random, schema, { undo: NOTHING, redo: NOTHING });
+        let found;
+        try {
+            all[random(all.length)](editor.state, (tr) => {
+                editor.state.apply(tr).doc.check();
+                found = tr;
+            });
+        } catch (error) {
+            // Some of ProseMirror's commands fail for some selections.
+            assert.match(error.name, /Transform|Range|Replace/);
+        }
+        if (found?.docChanged) {
+            return found;
+        }
+    }
+}
+
+/* Returns the contents after the same steps in an editor that does not suggest. Its text is only a list of characters. */
+function direct(contents, { steps }) {
+    const split = ({ insert, attributes }) => insert.split("").map((unit) => ({ insert: unit, attributes }));
+    let units = contents.flatMap(split);
+    const changed = (attributes, changes) => Object.fromEntries(Object.entries({ ...attributes, ...changes }).filter(([, value]) => value !== null));
+    const edited = (edit) => (edit.insert === undefined ? units.splice(0, edit.retain ?? edit.delete).filter(() => edit.retain)
+        .map(({ insert, attributes }) => ({ insert, attributes: changed(attributes, edit.attributes) })) : split(edit));
+    const text = {
+        length: units.length,
+        contents: () => contents,
+        apply: (edits) => (units = [...edits.flatMap(edited), ...units]),
+        on: () => NOTHING,
+        holdRemote: () => NOTHING,
+        undoManager: () => ({ stopCapturing: NOTHING }),
+    };
+    new Editor({ text: { collaborative: () => text } }).edit((tr) => steps.forEach((step) => tr.step(step)));
+    return units;
+}
+
+async function assertHighlights(editor) {
+    const fresh = new SuggestingEditor(editor.container, "fresh");
+    await Promise.resolve();
+    assert.deepEqual(editor.decorations(), fresh.decorations());
+    fresh.destroy();
+    const tags = editor.text.contents().flatMap(({ insert, attributes = {} }) => Object.entries(attributes).map(([key, tag]) => ({ key, id: tag?.id, insert })));
+    const plain = (id, prefix) => tags.filter((tag) => tag.id === id && tag.key.startsWith(prefix)).map(({ insert }) => insert).join("")
+        .replaceAll("\uFFFC", "").replaceAll("\u2028", "\n");
+    const ids = new Set(tags.filter(({ key }) => /^\$(insertion|deletion|format)/.test(key)).map(({ id }) => id));
+    assert.deepEqual(editor.suggestions.list().map(({ id, inserted, deleted }) => [id, inserted, deleted]).sort(),
+        [...ids].map((id) => [id, plain(id, "$insertion"), plain(id, "$deletion:")]).sort());
+}
+
+async function inTurn(t, seed) {
+    const random = generator(seed);
+    const { editors, settle } = await openSuggested(t, ["ada", "bob", "reviewer"], START);
+    const [ada, bob] = editors;
+    const place = { anchor: 0 };
+    for (let round = 0, original = ada.text.contents(), editor = bob; round < 30; round++) {
+        const before = editor.text.contents();
+        const tr = transactionOf(editor, random, place);
+        const wanted = accepted(direct(before, tr));
+        editor.dispatch(tr);
+        const after = editor.text.contents();
+        assertDocument(accepted(after), wanted);
+        assert.deepEqual(baseOf(after), original);
+        if (editor === bob && random(3) === 0 && JSON.stringify(before) !== JSON.stringify(after)) {
+            assert.deepEqual(bob.run(undo).text.contents(), before);
+            assert.deepEqual(bob.run(redo).text.contents(), after);
+        }
+        await assertHighlights(editor);
+        if (random(3) > 0) {
+            continue;
+        }
+        await settle();
+        editor = editors[1 + random(2)];
+        if (random(2) === 0 && ada.suggestions.list().length > 0) {
+            ada.suggestions.declineAll();
+            assert.deepEqual(ada.text.contents(), original);
+            assert.deepEqual(ada.run(undo).text.contents(), after);
+            ada.suggestions.acceptAll();
+            assertDocument(ada.doc, wanted);
+            assert.deepEqual(ada.text.contents(), baseOf(ada.text.contents()));
+            // Or only some, after which the others must still be in order.
+            if (random(2) === 0) {
+                ada.run(undo).suggestions.list().forEach(({ id }) => random(2) && ada.suggestions[random(2) ? "accept" : "decline"](id));
+            }
+            original = baseOf(ada.text.contents());
+            await settle();
+        }
+    }
+    await settle();
+}
+
+async function concurrently(t, seed) {
+    const random = generator(seed);
+    const { editors, exchange, settle } = await openSuggested(t, ["ada", "bob", "eve"], START);
+    const original = editors[0].text.contents();
+    const place = { anchor: 0 };
+    for (let round = 0; round < 25; round++) {
+        const editor = editors[1 + random(2)];
+        editor.dispatch(transactionOf(editor, random, place));
+        if (random(4) === 0) {
+            await exchange(random(3), random(3));
+        }
+        editor.check();
+    }
+    await settle();
+    await assertHighlights(editors[0]);
+    editors[0].suggestions.declineAll();
+    await settle();
+    assert.deepEqual(editors[1].text.contents(), original);
+}
+
+for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+    test(`in turn with seed ${seed}`, (t) => inTurn(t, seed));
+    test(`concurrently with seed ${seed}`, (t) => concurrently(t, seed));
+}
