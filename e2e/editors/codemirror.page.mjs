@@ -37,6 +37,14 @@ const examples = {
         const view = await edit({ text: texts[1] });
         same([shown(view), undo(view)], ["a\nb", false]);
     },
+    async "suggestions are kept and reported"({ texts: [text] }) {
+        const [attributes, removed] = [{ $insertion: { id: "s1", author: "eve", name: "Eve", time: 1 } }, []];
+        const view = await edit({ text, onRemoved: ({ name }) => removed.push(name) });
+        text.collaborative().apply([{ insert: "fresh", attributes }]);
+        view.dispatch({ changes: { from: 2, insert: "1" } });
+        await Promise.resolve();
+        same([removed, text.collaborative().contents()], [["suggestions"], [{ insert: "fr", attributes }, { insert: "1" }, { insert: "esh", attributes }]]);
+    },
     async "markers and attributes are kept"({ texts: [text] }) {
         const stored = [{ insert: "\uFFFC", attributes: { $block: "heading" } }, { insert: "bold", attributes: { bold: true } }];
         text.collaborative().apply(stored);

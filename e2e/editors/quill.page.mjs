@@ -7,9 +7,11 @@ import Quill from "quill";
 import "quill/dist/quill.snow.css";
 import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/quill";
+import { baseOf } from "thalweg/suggestions";
 import * as tiptap from "thalweg/tiptap";
 import { connect, countWrites, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 import * as released from "./target/a47e5cbc/quill/index.js";
+import * as released58de32c2 from "./target/58de32c2-editors/quill.js";
 import releasedText from "../released/data/a47e5cbc/editors/quill.json" with { type: "json" };
 
 const Delta = Quill.import("delta");
@@ -55,7 +57,30 @@ const concurrently = (contents, one, other, expected) => async ({ texts, settle 
     same(editors.map(shown), [expected, expected]);
 };
 
+const TAG = { id: "s1", author: "eve", name: "Eve", time: 1 };
+const SUGGESTED = [start({ $insertion: TAG }), { insert: "fresh\n", attributes: { $insertion: TAG } }, start(), { insert: "stale", attributes: { "$deletion:eve": TAG } }, { insert: "\n" }];
+
+/** Types into suggestions, splits a suggested block, and returns what was reported, the text without the suggestions, and the struck text. */
+async function editSuggestions(text, bind) {
+    text.collaborative().apply(SUGGESTED);
+    const removed = [];
+    const quill = edit({ text, onRemoved: ({ name }) => removed.push(name) }, {}, bind);
+    same(quill.getText(), "fresh\nstale\n");
+    quill.insertText(8, "2");
+    quill.insertText(2, "1");
+    enter(quill, 2);
+    await Promise.resolve();
+    const join = (spans) => spans.map(({ insert }) => insert).join("");
+    return [removed, join(baseOf(stored(text))), join(stored(text).filter(({ attributes }) => attributes?.["$deletion:eve"]))];
+}
+
 const examples = {
+    async "suggestions are kept and reported"({ texts }) {
+        same(await editSuggestions(texts[0], collaboration), [["suggestions"], `\n${M}1${M}st2ale\n`, "stale"]);
+    },
+    async "the release 58de32c2 keeps suggestions, but copies the tag of a block that it splits"({ texts }) {
+        same(await editSuggestions(texts[0], released58de32c2.collaboration), [[], `\n1${M}st2ale\n`, "stale"]);
+    },
     "opening writes nothing"({ texts }) {
         const [quill, written] = open(texts[0], []);
         same([shown(quill), written], [[{ insert: "\n" }], []]);
