@@ -94,6 +94,7 @@ class Report implements Content {
         });
         // The other client has decided on the same suggestion first.
         container.onRejectedEdit(({ reason }) => this.review.say(`Rejected and undone: ${reason}.`));
+        this.#editor.on("focus", () => this.review.say(""));
         this.#board = new Board(board);
         const toolbar = element("div", { class: "toolbar" });
         addButtons(toolbar, this.#editor, TOOLBAR_BUTTONS);
