@@ -1,4 +1,5 @@
 import { defineConfig } from "vitepress";
+import { accessibleTheme } from "./accessibility.ts";
 import { builtFiles } from "./built-files.js";
 import { writeRedirects } from "./redirects.ts";
 import { repositoryLinks } from "./repository.js";
@@ -7,6 +8,8 @@ const page = (text, link) => ({ text, link: `/${link}` });
 const section = (text, items, collapsed) => ({ text, items, collapsed });
 /* Written by javadoc, so VitePress must load it like a page of another site. */
 const javadoc = { text: "Java API", link: "/api/index.html", target: "_self" };
+/* The page in whose folder this site is. */
+const demo = { text: "Demo", link: "/../", target: "_self" };
 
 const sidebar = [
   section("Build applications", [
@@ -173,13 +176,14 @@ export default defineConfig({
   rewrites: { "README.md": "index.md" },
   head: [["link", { rel: "icon", href: "/docs/icon.svg", type: "image/svg+xml" }]],
   themeConfig: {
-    nav: [page("Tutorial", "tutorial"), page("Operate", "operating/running"), page("Performance", "performance"), javadoc],
+    nav: [demo, page("Tutorial", "tutorial"), page("Operate", "operating/running"), page("Performance", "performance"), javadoc],
     sidebar,
     outline: [2, 3],
     search: { provider: "local" },
   },
   markdown: {
     linkify: false,
+    theme: { light: "github-light-high-contrast", dark: "github-dark-high-contrast" },
     config(md) {
       md.use(repositoryLinks);
       // Indented code gets the box of fenced code.
@@ -195,5 +199,5 @@ export default defineConfig({
     },
   },
   buildEnd: ({ outDir }) => writeRedirects(outDir),
-  vite: { plugins: [builtFiles()] },
+  vite: { plugins: [accessibleTheme, builtFiles()] },
 });

@@ -3,7 +3,7 @@ import { ref } from "vue";
 import { withBase } from "vitepress";
 import { useSeen } from "./demo.js";
 
-/* A panel of the page local.html: editor, rich or table. */
+/* A panel of the page local.html: editor, rich or table. The sheet "document" is that tab of the demo. */
 defineProps({ sheet: { type: String, required: true }, title: { type: String, required: true } });
 
 const place = ref();
@@ -18,6 +18,6 @@ function fit({ target: frame }) {
 
 <template>
   <div ref="place" class="demo panel">
-    <iframe v-if="seen" :src="withBase(`/panel.html?sheet=${sheet}`)" :title="title" @load="fit"></iframe>
+    <iframe v-if="seen" :src="withBase(sheet === 'document' ? '/document.html' : `/panel.html?sheet=${sheet}`)" :title="title" @load="fit"></iframe>
   </div>
 </template>

@@ -197,7 +197,7 @@ class DocumentationSiteIT {
         demo.scrollIntoViewIfNeeded();
         if (demo.getAttribute("class").contains("panel")) {
             PlaywrightAssertions.assertThat(demo.frameLocator("iframe").locator("[data-state]").first())
-                    .hasAttribute("data-state", "alike");
+                    .hasAttribute("data-state", Pattern.compile("alike|converged"));
             return List.of(demo.locator("iframe").getAttribute("src"));
         }
         browser.demo(page, demo.locator("[data-rig]")).converges();
@@ -221,14 +221,41 @@ class DocumentationSiteIT {
     }
 
     @Test
-    void theDemoPageOfTheServiceLinksToTheSite() {
+    void codeSidebarAndSearchAreAccessibleInBothColourSchemes() throws IOException {
+        Page page = browser.visit(host.address("/docs/in-process.html"),
+                new Browser.NewContextOptions().setViewportSize(1280, 900));
+        Locator section = page.locator(".VPSidebar [role=button]").first();
+        // The script of the site has started when the key has an effect.
+        page.waitForFunction("document.querySelector('#app').__vue_app__");
+        section.press("Enter");
+        PlaywrightAssertions.assertThat(section).hasAttribute("aria-expanded", "false");
+        // Colours would be measured during their transitions.
+        page.addStyleTag(new Page.AddStyleTagOptions().setContent("* { transition: none !important; }"));
+        Axe.findsNothingSerious(page, "light", "label-content-name-mismatch");
+        page.locator(".VPNavBarAppearance button").click();
+        PlaywrightAssertions.assertThat(page.locator("html.dark")).hasCount(1);
+        Axe.findsNothingSerious(page, "dark");
+    }
+
+    @Test
+    void theDemoPageOfTheServiceAndTheSiteLinkToEachOther() {
         DemoPage demo = browser.open("", "");
         demo.page().getByText("Documentation").first().click();
         PlaywrightAssertions.assertThat(demo.page()).hasURL(browser.server().address("/docs/"));
         PlaywrightAssertions.assertThat(demo.page().locator("h1")).hasText(Pattern.compile("Thalweg.*"));
         demo.page().locator(".demo").scrollIntoViewIfNeeded();
+        Locator suggestion = demo.page().frameLocator(".demo iframe").locator("[data-client=b] [data-review]");
+        suggestion.waitFor();
+        PlaywrightAssertions.assertThat(suggestion).containsText("Java suggests");
+        demo.page().screenshot(
+                new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/documentation.png")));
+
+        demo.page().navigate(browser.server().address("/docs/data/maps.html"));
+        demo.page().locator(".demo").scrollIntoViewIfNeeded();
         PlaywrightAssertions.assertThat(demo.page().locator("[data-rig] .station"))
                 .containsText("server 127.0.0.1:" + browser.server().port());
+        demo.page().locator(".VPNavBarMenu").getByText("Demo").click();
+        PlaywrightAssertions.assertThat(demo.page().locator(".hero")).isVisible();
 
         Map.of("Tutorial", "tutorial.html", "Project board", "sample-board.html", "All samples", "#samples")
                 .forEach((link, target) -> {
