@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +115,10 @@ final class Duplicates {
         };
     }
 
-    /* One of the two goes if that loses nothing. Otherwise this client's node gets a new identifier. */
+    /*
+     * One of the two goes if that loses nothing, also after its elements were moved to the other. Otherwise this client's
+     * node gets a new identifier.
+     */
     private void resolve(Editor editor, Node node, Map<String, Copy> copies) {
         Copy copy = copyOf(node, copies);
         Node array = node.parent();
@@ -130,11 +134,50 @@ final class Duplicates {
             editor.remove(other, copy.node.index(), copy.node.index() + 1);
             return;
         }
-        if (!same) {
+        if (!same && differsOnlyInElements(node, copy.node)) {
+            moveElements(editor, node, copy.node, copies);
+        } else if (!same) {
             editor.insert(array, index + 1, List.of(renamed(node, copies)), new ArrayList<>());
         }
         editor.require(copy.node);
         editor.remove(array, index, index + 1);
+    }
+
+    /* Returns whether two objects are equal but for arrays whose elements have identifiers, such as lists of cards. */
+    private boolean differsOnlyInElements(Node node, Node other) {
+        List<Node> fields = node.children();
+        for (Node field : fields) {
+            Node counterpart = other.child(Objects.requireNonNull(field.key()));
+            if (counterpart == null || !counterpart.type().equals(field.type())
+                    || !hasIdentifiedElements(field) && !Contents.toJson(field).equals(Contents.toJson(counterpart))) {
+                return false;
+            }
+        }
+        return fields.size() == other.children().size();
+    }
+
+    private boolean hasIdentifiedElements(Node field) {
+        for (Node element : field.children()) {
+            if (identity(element).isEmpty()) {
+                return false;
+            }
+        }
+        return field.isArray();
+    }
+
+    /* Resolves each element by itself, and moves those that stay to the restored object. */
+    private void moveElements(Editor editor, Node node, Node restored, Map<String, Copy> copies) {
+        for (Node field : node.children()) {
+            Node target = Objects.requireNonNull(restored.child(Objects.requireNonNull(field.key())));
+            List<Node> elements = hasIdentifiedElements(field) ? field.children() : List.of();
+            Map<Node, Integer> indexes = new HashMap<>();
+            elements.forEach(element -> indexes.put(element, element.index()));
+            elements.forEach(element -> visit(element, (id, inner) -> resolve(editor, inner, copies)));
+            while (!elements.isEmpty() && field.size() > 0) {
+                int index = Math.min(target.size(), indexes.getOrDefault(field.element(0), target.size()));
+                editor.move(target, index, field, 0, 1);
+            }
+        }
     }
 
     private @Nullable Copy copyOf(Node node, Map<String, Copy> copies) {
