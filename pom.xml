@@ -768,11 +768,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- For "./dev lint": the format, javac's warnings, Error Prone and NullAway, which take minutes. The classes
-           have a folder of their own, so that no other build makes Maven regard a source as checked. Maven must run on a
-           JDK 21 or newer; jvm.config opens its compiler to Error Prone. -->
+      <!-- For "./dev lint": writes the class paths with which tools/lint compiles the modules. Their classes have
+           a folder of their own. -->
       <id>lint</id>
+      <modules>
+        <module>tools/lint</module>
+      </modules>
       <properties>
+        <maven.main.skip>true</maven.main.skip>
         <thalweg.web.skip>true</thalweg.web.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <maven.antrun.skip>true</maven.antrun.skip>
@@ -781,67 +784,17 @@
         <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
-            <groupId>net.revelc.code</groupId>
-            <artifactId>impsort-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <showWarnings>true</showWarnings>
-              <failOnWarning>true</failOnWarning>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs combine.self="override">
-                <arg>-Xlint:all,-processing,-serial,-options,-path,-classfile,-this-escape,-overloads</arg>
-                <!-- Errors in Javadoc of public and protected members: unknown parameters, broken links, bad HTML. -->
-                <arg>-Xdoclint:all/protected,-missing</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DoNotCallSuggester:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidInlineTag:OFF -Xep:OperatorPrecedence:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.thalweg -XepOpt:NullAway:JSpecifyMode=true</arg>
-              </compilerArgs>
-            </configuration>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-testCompile</id>
+                <id>lint</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
                 <configuration>
-                  <failOnWarning>false</failOnWarning>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
-                  </compilerArgs>
+                  <outputFile>${project.build.directory}/dependencies.txt</outputFile>
                 </configuration>
               </execution>
             </executions>
