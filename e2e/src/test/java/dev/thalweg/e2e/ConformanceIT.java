@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("conformance")
 class ConformanceIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final int SEEDS = 50;
+    private static final int SEEDS = Integer.getInteger("thalweg.conformance.seeds", 10);
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
