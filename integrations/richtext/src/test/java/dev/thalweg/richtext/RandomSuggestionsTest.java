@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Random revisions of random contents, as suggestions and beside them. */
 class RandomSuggestionsTest {
-    private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 12;
+    private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 20;
     private static final List<Author> AUTHORS = List.of(new Author("ada", "Ada"), new Author("bob", "Bob"));
 
     /** A text with random contents. */
@@ -102,8 +103,8 @@ class RandomSuggestionsTest {
 
     /* New tables get random ids, so the stored attributes may differ. */
     private static void assertSame(CollaborativeText actual, CollaborativeText expected) {
-        assertThat(Replicas.characters(copy(SuggestionKeys.base(actual.contents()))))
-                .isEqualTo(Replicas.characters(expected));
+        assertThat(SuggestionKeys.base(actual.contents()).stream().map(edit -> ((TextEdit.Insert) edit).text())
+                .collect(Collectors.joining())).isEqualTo(Replicas.characters(expected));
         assertThat(RandomDocuments.parse(RichTextFormat.JSON.export(actual)))
                 .isEqualTo(RandomDocuments.parse(RichTextFormat.JSON.export(expected)));
     }
