@@ -3,6 +3,7 @@ import { memo, useEffect, useState, type KeyboardEvent as KeyEvent } from "react
 import { useComments } from "thalweg/comments/react";
 import { SharedString, Tree } from "thalweg/full";
 import { useDocument, usePresence, useStatus, useStructure, useTree, useValue, type Status } from "thalweg/react";
+import { useSuggestions } from "thalweg/suggestions/react";
 import { storeOf, type BoardInfo, type User } from "./api";
 import { CardDialog, Picture } from "./Card";
 import { HistoryDialog } from "./History";
@@ -62,9 +63,9 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
     target.moveToIndex(Math.min(gap, target.length), from, source);
 }
 
-function describe({ connectionState, dirty, stored, readOnly }: Status, onlyComments: boolean): string {
+function describe({ connectionState, dirty, stored, readOnly }: Status, limit?: string): string {
     const online = connectionState === "connected";
-    if (!dirty) return !online ? "Offline" : readOnly ? "View only" : onlyComments ? "Comments only" : "Saved";
+    if (!dirty) return !online ? "Offline" : readOnly ? "View only" : limit ?? "Saved";
     if (!online) return stored ? "Offline, saved on this device" : "Offline, not saved yet";
     return readOnly ? "View only, some edits are not saved" : "Saving…";
 }
@@ -72,6 +73,8 @@ function describe({ connectionState, dirty, stored, readOnly }: Status, onlyComm
 function Header({ doc, info, readOnly, online }: { doc: BoardDocument; info: BoardInfo; readOnly: boolean; online: string[] }) {
     const status = useStatus(doc);
     const [canUndo, canRedo] = useValue(doc, () => [doc.canUndo && !doc.readOnly, doc.canRedo && !doc.readOnly]);
+    const canSuggest = useValue(doc, () => !doc.disposed && doc.canSuggest("board"));
+    const limit = !readOnly ? undefined : canSuggest ? "Suggestions only" : "Comments only";
     const [dialog, setDialog] = useState<"history" | "share">();
     const [dismissed, setDismissed] = useState<Status["rejected"]>();
     useEffect(() => {
@@ -87,7 +90,7 @@ function Header({ doc, info, readOnly, online }: { doc: BoardDocument; info: Boa
         <a className="button" href="#/" aria-label="All boards">←</a>
         <h1>{info.title}</h1>
         <div className="people" role="group" aria-label="Online">{online.map((name) => <Avatar key={name} name={name} />)}</div>
-        <output aria-label="Status" className={status.connectionState}>{describe(status, readOnly)}</output>
+        <output aria-label="Status" className={status.connectionState}>{describe(status, limit)}</output>
         <nav>
             <button disabled={!canUndo} onClick={() => doc.undo()}>Undo</button>
             <button disabled={!canRedo} onClick={() => doc.redo()}>Redo</button>
@@ -168,6 +171,7 @@ const CardView = memo(({ doc, card, index, readOnly, visitors }: Item & { card: 
             <div className="covers">{images.map((handle, at) => <Picture key={at} {...{ doc, handle }} alt="" />)}</div>
             <p>{title}</p>
             {text && <OpenThreads doc={doc} text={text} />}
+            {text && <PendingSuggestions doc={doc} text={text} />}
             {visitors && [...new Set(visitors.split(" "))].map((name) => <Avatar key={name} name={name} />)}
         </div>}
     </Draggable>;
@@ -176,4 +180,9 @@ const CardView = memo(({ doc, card, index, readOnly, visitors }: Item & { card: 
 function OpenThreads({ doc, text }: { doc: BoardDocument; text: SharedString }) {
     const count = useComments({ container: doc, text }).threads.filter(({ resolved }) => !resolved).length;
     return count > 0 && <small className="badge">{count} open {count === 1 ? "thread" : "threads"}</small>;
+}
+
+function PendingSuggestions({ doc, text }: { doc: BoardDocument; text: SharedString }) {
+    const count = useSuggestions({ container: doc, text, part: "board" }).list.length;
+    return count > 0 && <small className="badge suggested">{count} {count === 1 ? "suggestion" : "suggestions"}</small>;
 }

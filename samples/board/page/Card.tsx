@@ -5,11 +5,14 @@ import { useComments } from "thalweg/comments/react";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import { SharedString, Tree, type Handle } from "thalweg/full";
 import { useBlobUrl, useStructure, useValue } from "thalweg/react";
+import { useSuggestions } from "thalweg/suggestions/react";
+import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 import { CommentList } from "./Comments";
 import { colorOf, Dialog, Form, Title } from "./parts";
 import type { BoardDocument } from "./document";
 import type { Card, Column } from "./schema";
+import { SuggestionList } from "./Suggestions";
 
 const MAX_IMAGE_BYTES = 5_000_000;
 
@@ -31,7 +34,7 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
     }
     return <Dialog label="Card" wide onClose={onClose}>
         <Title node={card} label="Card title" readOnly={readOnly} />
-        {description && <Description text={description} {...{ doc, name, readOnly }}>
+        {description && <Description text={description} {...{ doc, name }}>
             <div className="images">{images.map((handle, index) => <figure key={`${index} ${handle.url}`}>
                 <Picture doc={doc} handle={handle} alt={`Image ${index + 1}`} />
                 {!readOnly && <button aria-label={`Remove image ${index + 1}`} onClick={() => card.images.removeAt(index)}>×</button>}
@@ -47,30 +50,41 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
     </Dialog>;
 }
 
-/** The editor with the comments on its text. The children are shown below the editor. */
-function Description({ doc, text, name, readOnly, children }: Props & { text: SharedString; children: ReactNode }) {
-    const { comments, threads, canComment } = useComments({ container: doc, text, user: { id: name, name } });
+/** The editor with the suggestions and comments on its text. The children are shown below the editor. */
+function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { text: SharedString; children: ReactNode }) {
+    const user = { id: name, name };
+    const { comments, threads, canComment } = useComments({ container: doc, text, user });
+    const { suggestions, list, suggesting, canSuggest, canEdit } = useSuggestions({ container: doc, text, user, part: "board" });
+    const [selectedSuggestions, setSelectedSuggestions] = useState<readonly string[]>([]);
     const [selected, setSelected] = useState<readonly string[]>([]);
     const editor = useEditor({
         extensions: [
             StarterKit.configure({ undoRedo: false }),
             // With `part`, the editor is read-only for a user who may only comment.
-            Collaboration.configure({ text, container: doc, part: "board", user: { name, color: colorOf(name) } }),
+            Collaboration.configure({ text, container: doc, part: "board", suggestions, user: { name, color: colorOf(name) } }),
+            SuggestionHighlights.configure({ suggestions, onSelect: setSelectedSuggestions }),
             CommentHighlights.configure({ comments, onSelect: setSelected }),
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
-    }, [text, comments]);
+    }, [text, comments, suggestions]);
     return <div className="details">
         <div className="description">
-            {!readOnly && <div role="group" aria-label="Format">
+            {canSuggest && <div role="group" aria-label="Format">
                 <button onClick={() => editor.chain().focus().toggleBold().run()}><b>Bold</b></button>
                 <button onClick={() => editor.chain().focus().toggleItalic().run()}><i>Italic</i></button>
                 <button onClick={() => editor.chain().focus().toggleHeading({ level: 2 }).run()}>Heading</button>
                 <button onClick={() => editor.chain().focus().toggleBulletList().run()}>List</button>
+                <label>
+                    <input type="checkbox" role="switch" checked={suggesting} disabled={!canEdit}
+                        onChange={({ target }) => (suggestions.suggesting = target.checked)} /> Suggesting
+                </label>
             </div>}
             <EditorContent editor={editor} />
         </div>
-        <CommentList {...{ editor, comments, threads, canComment, selected, name }} />
+        <div className="review">
+            <SuggestionList {...{ editor, suggestions, list, canEdit }} selected={selectedSuggestions} />
+            <CommentList {...{ editor, comments, threads, canComment, selected, name }} />
+        </div>
         <div>{children}</div>
     </div>;
 }

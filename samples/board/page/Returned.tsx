@@ -45,7 +45,7 @@ function itemsOf({ document: seen, edits }: Work, doc: BoardDocument): Item[] {
         for (const card of column.cards) {
             // A card that was moved into a deleted column is gone, although no edit has its title.
             if (isWritten(card.title) || edits.some(({ path }) => path === card.description.url) || !findCard(boardOf(doc), card.id)) {
-                items.push({ key: card.id, title: card.title, text: descriptionOf(seen, card) });
+                items.push({ key: card.id, title: card.title, text: descriptionOf(seen, card, { withSuggestions: true }) });
             }
         }
     }

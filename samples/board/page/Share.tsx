@@ -17,6 +17,7 @@ export function ShareDialog({ board, onClose }: { board: BoardInfo; onClose: () 
             <input name="name" required aria-label="Name of the user" placeholder="Name of the user" autoCapitalize="none" />
             <select name="role" aria-label="Role">
                 <option value="EDITOR">can edit</option>
+                <option value="REVIEWER">can suggest</option>
                 <option value="COMMENTER">can comment</option>
                 <option value="VIEWER">can view</option>
             </select>

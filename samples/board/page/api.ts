@@ -1,4 +1,4 @@
-export type Role = "OWNER" | "EDITOR" | "COMMENTER" | "VIEWER";
+export type Role = "OWNER" | "EDITOR" | "REVIEWER" | "COMMENTER" | "VIEWER";
 export interface BoardInfo { id: string; title: string; role: Role }
 export interface User { name: string; boards: BoardInfo[] }
 

@@ -90,6 +90,7 @@ class BoardSampleIT {
             limitAColumn();
             comment();
             useTheBackend();
+            suggest();
             restoreAVersion();
             addCard(owner, "Later", "Team lunch");
             enter(owner.getByLabel("New column"), "Someday");
@@ -266,6 +267,48 @@ class BoardSampleIT {
         button(editor, "Delete").last().click();
         assertThat(guest.locator(".thread")).hasCount(1);
         button(guest, "Close").click();
+    }
+
+    private void suggest() throws IOException {
+        String title = "Build 1.4 has passed";
+        button(owner, "Share").click();
+        share("guest", "reviewer");
+        button(owner, "Close").click();
+        assertThat(guest.getByLabel("Status")).hasText("Suggestions only");
+        assertThat(guest.getByLabel("New card")).hasCount(0);
+        card(guest, title).tap();
+        assertThat(guest.getByRole(AriaRole.SWITCH)).isChecked();
+        assertThat(guest.getByRole(AriaRole.SWITCH)).isDisabled();
+        typeOver(guest, 1, 8, "Sign");
+        assertThat(card(owner, title)).containsText("1 suggestion");
+        card(editor, title).click();
+        editor.getByRole(AriaRole.SWITCH).check();
+        typeOver(editor, 27, 27, " Soon.");
+        for (Page page : List.of(editor, guest)) {
+            assertThat(page.locator(".change")).hasText(new String[] {"Replace Publish with Sign", "Add Soon."});
+        }
+        assertThat(button(guest, "Accept")).hasCount(0);
+        assertThat(button(guest, "Decline")).hasCount(1);
+        check(editor, "suggestions");
+        check(guest, "suggestions-phone");
+        button(editor, "Decline").last().click();
+        button(editor, "Accept").click();
+        assertThat(guest.getByLabel("Suggestions")).hasCount(0);
+        assertThat(guest.getByLabel("Description")).containsText("Sign the checksums.");
+        assertThat(guest.getByLabel("Description")).not().containsText(Pattern.compile("Publish|Soon"));
+        button(editor, "Close").click();
+        button(guest, "Close").click();
+        button(owner, "Share").click();
+        share("guest", "commenter");
+        button(owner, "Close").click();
+        assertThat(guest.getByLabel("Status")).hasText("Comments only");
+    }
+
+    /** Selects positions of the open description, and types. */
+    private static void typeOver(Page page, int from, int to, String text) {
+        page.getByLabel("Description").evaluate("(element, [from, to]) => { element.editor.view.focus();"
+                + " element.editor.commands.setTextSelection({ from, to }); }", List.of(from, to));
+        page.keyboard().type(text);
     }
 
     private void restoreAVersion() throws IOException {

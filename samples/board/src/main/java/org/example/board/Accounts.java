@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** Users, boards and who may open which, in the application's own database. */
 @Service
 class Accounts implements UserDetailsService, DocumentAuthorizer {
-    enum Role { OWNER, EDITOR, COMMENTER, VIEWER }
+    enum Role { OWNER, EDITOR, REVIEWER, COMMENTER, VIEWER }
 
     record BoardInfo(String id, String title, Role role) {}
 
@@ -38,14 +38,22 @@ class Accounts implements UserDetailsService, DocumentAuthorizer {
     public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
         return board(user.getName(), documentId).map(board -> switch (board.role()) {
             case OWNER, EDITOR -> DocumentRole.EDITOR;
-            case COMMENTER, VIEWER -> DocumentRole.VIEWER;
+            case REVIEWER, COMMENTER, VIEWER -> DocumentRole.VIEWER;
         });
     }
 
     /** A commenter is a viewer whose token permits edits of one part. */
     @Override
     public Set<String> writableParts(Authentication user, String documentId) {
-        return hasRole(user.getName(), documentId, Role.COMMENTER) ? Set.of("comments") : Set.of();
+        return board(user.getName(), documentId).filter(board -> board.role() != Role.VIEWER).isPresent()
+                ? Set.of("comments")
+                : Set.of();
+    }
+
+    /** A reviewer can also suggest changes to the descriptions, which are behind handles in the tree of cards. */
+    @Override
+    public Set<String> suggestibleParts(Authentication user, String documentId) {
+        return hasRole(user.getName(), documentId, Role.REVIEWER) ? Set.of("board") : Set.of();
     }
 
     @Override

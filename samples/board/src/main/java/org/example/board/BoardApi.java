@@ -75,7 +75,7 @@ class BoardApi {
     List<Member> share(Principal user, @PathVariable String id, @PathVariable String name, @RequestBody Member wanted) {
         require(user, id, Role.OWNER);
         Assert.isTrue(wanted.role() != null && wanted.role() != Role.OWNER,
-                "The role is EDITOR, COMMENTER or VIEWER.");
+                "The role is EDITOR, REVIEWER, COMMENTER or VIEWER.");
         Assert.isTrue(!name.equals(user.getName()), "You own this board.");
         Assert.isTrue(accounts.setRole(id, name, wanted.role()), "There is no user " + name + ".");
         revoker.revoke(name, id); // Open pages reconnect with the new role.
