@@ -158,6 +158,25 @@ class RejectionRunTest {
         assertThat(written[1]).isLessThan(6 * written[0]);
     }
 
+    @Test
+    void aRejectionStoresTheLaterEditsOfATextOnce() {
+        Container container = program.container();
+        SharedString text = get(container, SharedString.TYPE);
+        long before = device.written;
+        container.disconnect();
+        for (int i = 0; i < 12; i++) {
+            text.insertText(0, "forbidden ".repeat(500));
+            container.flush();
+        }
+        rig.service.advance(1_000);
+        long all = device.written - before;
+        container.connect();
+        rig.service.advance(60_000);
+        assertThat(front.rejections).isEqualTo(12);
+        // On average, half of the edits are left. The edits themselves, their resubmission and the returned work add to that.
+        assertThat((device.written - before) / (double) all).isLessThan(12);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void manyRejectionsLeaveWhatTheAcceptedEditsHaveWritten(int seed) {
