@@ -107,7 +107,7 @@ public final class SummaryPacker {
     private SummaryNode select(String id, int size, String path) throws ProtocolException {
         boolean small = size <= SMALL;
         boolean fits = small ? size <= smallBytes : size <= largeBytes && path.contains(".channels/");
-        GitBlob blob = fits ? new GitBlob(objects.blob(id).body()) : null;
+        GitBlob blob = fits ? objects.blob(id) : null;
         SummaryNode sent;
         // The client requests a blob that the disk has damaged, and then reports it.
         if (blob == null || !blob.id().equals(id)) {

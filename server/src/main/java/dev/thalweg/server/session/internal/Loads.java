@@ -66,6 +66,14 @@ public final class Loads {
         }
     }
 
+    /**
+     * What a load has read of the latest summary of a document.
+     *
+     * @param objects by id. The next summary shares most of them
+     * @param bytes   what reading them has counted for the load
+     */
+    private record Cached(Map<String, GitObject> objects, long bytes) {}
+
     private static final int SMALL_LOADS = 8;
     /* A summary with fewer objects is read from the store quickly enough. */
     private static final int MIN_CACHED_OBJECTS = 200;
@@ -79,8 +87,7 @@ public final class Loads {
     private final long cacheBytes;
     private final Map<Purpose, Places> small = new HashMap<>();
     private final Map<Purpose, Places> large = new HashMap<>();
-    /* The objects of the summary that was read last, by id. The next summary shares most of them. */
-    private final MemoryCache<DocumentKey, Map<String, GitObject>> summaries;
+    private final MemoryCache<DocumentKey, Cached> summaries;
 
     /**
      * @param threads run each task at once, however many others are running
@@ -167,11 +174,16 @@ public final class Loads {
             if (!commit.equals(store.ref(document, document.documentId()))) {
                 return reading.from(counting(stored));
             }
-            CachedObjects objects = new CachedObjects(this, stored,
-                    Objects.requireNonNullElse(summaries.get(document), Map.of()));
+            Cached earlier = Objects.requireNonNullElse(summaries.get(document), new Cached(Map.of(), 0));
+            // A summary has about the size of the previous one, so a large load need not find that out again.
+            holds(earlier.bytes());
+            long before = bytes;
+            CachedObjects objects = new CachedObjects(this, stored, earlier.objects());
             T result = reading.from(new SummaryStore(objects));
             if (objects.used.size() >= MIN_CACHED_OBJECTS) {
-                summaries.put(document, objects.used, objects.size);
+                summaries.put(document, new Cached(objects.used, bytes - before), objects.size);
+            } else {
+                summaries.remove(document);
             }
             return result;
         }

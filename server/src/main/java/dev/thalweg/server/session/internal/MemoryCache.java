@@ -30,10 +30,15 @@ public final class MemoryCache<K, V> {
         return found == null ? null : found.value();
     }
 
-    /** Replaces a value. One whose size in bytes exceeds the limit is not kept, and drops no other. */
-    public synchronized void put(K key, V value, long size) {
+    /** Drops a value, if there is one. */
+    public synchronized void remove(K key) {
         Sized<V> before = values.remove(key);
         bytes -= before == null ? 0 : before.bytes();
+    }
+
+    /** Replaces a value. One whose size in bytes exceeds the limit is not kept, and drops no other. */
+    public synchronized void put(K key, V value, long size) {
+        remove(key);
         if (size > maxBytes) {
             return;
         }

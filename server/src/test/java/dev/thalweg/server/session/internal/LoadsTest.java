@@ -8,7 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.thalweg.server.session.internal.Loads.Purpose;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.storage.GitCommit;
+import dev.thalweg.storage.SummaryBuilder;
+import dev.thalweg.storage.SummaryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +27,10 @@ import org.junit.jupiter.api.Test;
 class LoadsTest {
     private static final long HEAP = 1 << 20;
 
-    private final Loads loads = new Loads(new MemoryStore(), Runnable::run, HEAP);
+    private final MemoryStore store = new MemoryStore();
+    private final Loads loads = new Loads(store, Runnable::run, HEAP);
+    /* Its cache has room for a summary that counts as large. */
+    private final Loads roomy = new Loads(store, Runnable::run, 8 * HEAP);
     private final CompletableFuture<Void> release = new CompletableFuture<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<String> begun = new CopyOnWriteArrayList<>();
@@ -96,6 +104,40 @@ class LoadsTest {
             })).hasMessage("unreadable");
         }
         assertThat(load(Purpose.EDITS, "damaged", HEAP)).isEqualTo("damaged");
+    }
+
+    @Test
+    void aDocumentThatWasLargeIsReadOnlyOncePerLoad() throws Exception {
+        store.write(List.of(new StoreWrite.Create(key("board"), List.of(), "0".repeat(40), 0)));
+        assertThat(readings(summarize("first", 300))).containsExactly(false, true);
+        assertThat(readings(summarize("second", 300))).containsExactly(true);
+
+        GitCommit shrunk = summarize("third", 1);
+        assertThat(readings(shrunk)).containsExactly(true);
+        assertThat(readings(shrunk)).containsExactly(false);
+    }
+
+    private GitCommit summarize(String text, int cards) throws Exception {
+        SummaryBuilder tree = new SummaryBuilder();
+        for (int i = 0; i < cards; i++) {
+            tree.text("card " + i, text + " " + i);
+        }
+        StagedObjects staged = new StagedObjects(store, key("board"));
+        GitCommit commit = new GitCommit(new SummaryStore(staged).write(tree.build(), null), List.of(), "", "", 0, text);
+        staged.put(commit);
+        store.write(List.of(new StoreWrite.Put(key("board"), staged.objects()),
+                new StoreWrite.SetRef(key("board"), "board", commit.id())));
+        return commit;
+    }
+
+    /* Returns, for each attempt of one load to read a summary, whether it had a place among the large loads. */
+    private List<Boolean> readings(GitCommit commit) throws Exception {
+        List<Boolean> large = new ArrayList<>();
+        var unused = roomy.run(Purpose.EDITS, key("board"), load -> load.summary(commit.id(), objects -> {
+            large.add(load.isLarge());
+            return objects.read(commit.tree());
+        }));
+        return large;
     }
 
     @Test
