@@ -59,8 +59,13 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored)).filter(isInside)
         .map((decoration) => [identity(decoration), decoration]));
     const shown = decorations.find(from, to).filter(isInside);
-    const isRight = shown.length === wanted.size && new Set(shown.map(identity).filter((each) => wanted.has(each))).size === wanted.size;
-    return isRight ? undefined : decorations.remove(shown).add(state.doc, [...wanted.values()]);
+    const missing = new Map(wanted);
+    const wrong = shown.filter((decoration) => !missing.delete(identity(decoration)));
+    // Removing a duplicate also removes the decoration that equals it.
+    const again = new Set(wrong.map(identity).filter((each) => wanted.has(each)));
+    again.forEach((each) => missing.set(each, wanted.get(each)!));
+    return wrong.length + missing.size === 0 ? undefined
+        : decorations.remove(shown.filter((decoration) => again.has(identity(decoration))).concat(wrong)).add(state.doc, [...missing.values()]);
 }
 
 /**
