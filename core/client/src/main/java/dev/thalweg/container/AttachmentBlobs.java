@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class AttachmentBlobs implements PendingOp.Owner {
     private static final String REDIRECTS = ".redirectTable";
     /* A service with retention may delete an upload after a day, unless an operation refers to it by then. */
-    private static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
+    static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
 
     /** The blobs that have not been uploaded or acknowledged and have handles nevertheless, by local id. */
     final Map<String, byte[]> waiting = new LinkedHashMap<>();
@@ -51,6 +51,8 @@ final class AttachmentBlobs implements PendingOp.Owner {
     private final Map<String, String> redirects = new LinkedHashMap<>();
     private final Set<String> stored = new LinkedHashSet<>();
     private final Map<String, Outcome<Handle>> uploads = new LinkedHashMap<>();
+    /* When the bytes of those uploads were stored, by local id. */
+    private final Map<String, Double> uploadTimes = new LinkedHashMap<>();
     private int changedAt;
     private @Nullable Failure closed;
 
@@ -88,27 +90,14 @@ final class AttachmentBlobs implements PendingOp.Owner {
             }
             keep(storageId, bytes);
             String localId = name == null ? ids.uuid() : name;
-            uploads.put(localId, unlessExpired(outcome));
+            uploads.put(localId, outcome);
+            uploadTimes.put(localId, submissions.container.services.timers().now());
             // Fluid's clients send this operation in a message of its own.
             submissions.flush();
             submissions.submit(new PendingOp.AttachBlob(AttachmentBlobs.this, localId, storageId));
             submissions.flush();
             failIfReadOnly();
         }));
-    }
-
-    private Outcome<Handle> unlessExpired(Outcome<Handle> outcome) {
-        Timers timers = submissions.container.services.timers();
-        double uploaded = timers.now();
-        return Outcome.then(outcome, handle -> {
-            if (timers.now() - uploaded <= MAX_UPLOAD_MILLIS) {
-                outcome.succeeded(handle);
-            } else {
-                // Outside of the message, because a store then adds the blob again.
-                timers.schedule(0, () -> outcome.failed(
-                        Failure.temporary(0, "the upload was interrupted for more than 12 hours; repeat it")));
-            }
-        });
     }
 
     /** See {@link Container#readBlob}. */
@@ -184,6 +173,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
         if (operation instanceof PendingOp.AttachBlob blob) {
             add(blob.localId(), blob.storageId());
             changedAt = context.sequenceNumber();
+            uploadTimes.remove(blob.localId());
             Outcome<Handle> outcome = uploads.remove(blob.localId());
             if (outcome != null) {
                 outcome.succeeded(Handle.blob(blob.localId()));
@@ -193,7 +183,15 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     @Override
     public void resubmit(PendingOp operation) {
-        submissions.submit(operation);
+        Timers timers = submissions.container.services.timers();
+        Double uploaded = operation instanceof PendingOp.AttachBlob blob ? uploadTimes.get(blob.localId()) : null;
+        if (uploaded == null || timers.now() - uploaded <= MAX_UPLOAD_MILLIS) {
+            submissions.submit(operation);
+        } else {
+            // No summary can be written with a blob that lacks its bytes. Later, because a store then adds it again.
+            timers.schedule(0, () -> fail(operation,
+                    Failure.temporary(0, "the upload was interrupted for more than 12 hours; repeat it")));
+        }
     }
 
     @Override
@@ -204,6 +202,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     /** Fails the upload that has made an operation, if there is one. */
     void fail(PendingOp operation, Failure failure) {
         if (operation instanceof PendingOp.AttachBlob blob) {
+            uploadTimes.remove(blob.localId());
             Outcome<Handle> outcome = uploads.remove(blob.localId());
             if (outcome != null) {
                 outcome.failed(failure);

@@ -10,6 +10,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.Blobs;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ final class StoredBlobs {
     /* The local ids of the pending blobs that have been neither uploaded nor refused. */
     private final Set<String> due = new LinkedHashSet<>();
     private final Map<String, String> storageIds = new HashMap<>();
+    /* When the pending blobs were uploaded, oldest first. */
+    private final Map<String, Double> uploadTimes = new LinkedHashMap<>();
     private final Map<String, Failure> refusals = new HashMap<>();
     private boolean uploading;
     private int failures;
@@ -87,6 +90,7 @@ final class StoredBlobs {
     void add(String localId, String content, @Nullable String storageId) {
         if (storageId != null) {
             storageIds.put(localId, storageId);
+            uploadTimes.put(localId, container.services.timers().now());
         } else if (container.connection.sends()) {
             container.connection.reconnect(Failure.temporary(0, "a blob could not be uploaded"));
         }
@@ -111,6 +115,16 @@ final class StoredBlobs {
 
     /** Returns whether all blobs have been uploaded or refused, and uploads the next one if not. */
     boolean prepare() {
+        while (!uploadTimes.isEmpty()) {
+            String oldest = uploadTimes.keySet().iterator().next();
+            double age = container.services.timers().now() - uploadTimes.getOrDefault(oldest, 0.0);
+            if (waiting.containsKey(oldest) && age <= AttachmentBlobs.MAX_UPLOAD_MILLIS) {
+                break;
+            }
+            // The service may have deleted its bytes. A blob that is no longer pending is skipped below.
+            uploadTimes.remove(oldest);
+            due.add(oldest);
+        }
         while (!due.isEmpty()) {
             String localId = due.iterator().next();
             byte[] bytes = waiting.get(localId);
@@ -132,6 +146,7 @@ final class StoredBlobs {
             @Override
             public void succeeded(String storageId) {
                 storageIds.put(localId, storageId);
+                uploadTimes.put(localId, container.services.timers().now());
                 next();
             }
 

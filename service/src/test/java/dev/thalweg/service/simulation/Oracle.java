@@ -138,7 +138,9 @@ final class Oracle {
         if (restore == null) {
             lastEdit = number;
         } else if (lastEdit <= restore.began() && !before.entries.equals(after.entries)) {
-            requireEqual(at(restore.point()).withoutComments(), after.withoutComments(), "the restore");
+            List<View.Entry> wanted = new ArrayList<>(at(restore.point()).withoutComments());
+            wanted.removeIf(entry -> collected && after.omitted.contains(entry.name()));
+            requireEqual(wanted, after.withoutComments(), "the restore");
         }
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
         if (before.entries.equals(after.entries)) {

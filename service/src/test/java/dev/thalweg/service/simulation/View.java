@@ -10,6 +10,7 @@ import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.comments.CommentThread;
@@ -56,6 +57,8 @@ final class View {
     /** The threads that are on other words than their own. */
     final List<String> jumped = new ArrayList<>();
 
+    /** The keys that hold null. */
+    final List<String> omitted = new ArrayList<>();
     private final Map<String, Entry> byName = new LinkedHashMap<>();
 
     View(Container container) {
@@ -72,7 +75,9 @@ final class View {
         }
         for (String part : List.of(Board.MAP, Board.NOTES)) {
             if (parts.get(part) instanceof SharedMap map) {
-                map.keys().stream().sorted().forEach(key -> add(
+                // A restore writes null for an attachment that has been deleted for good, and reports that.
+                omitted.addAll(map.keys().stream().filter(key -> JsonNull.NULL.equals(map.get(key))).toList());
+                map.keys().stream().filter(key -> !omitted.contains(key)).sorted().forEach(key -> add(
                         Handle.read(map.get(key)) == null ? text(map.get(key)) : key, part, part + "/" + key, null));
             }
         }
