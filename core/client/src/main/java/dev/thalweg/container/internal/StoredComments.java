@@ -57,7 +57,8 @@ public final class StoredComments {
         return members.build();
     }
 
-    private static boolean isComment(JsonObject value) {
+    /** Returns whether the value of an entry is a comment. */
+    public static boolean isComment(JsonObject value) {
         for (String name : STRINGS) {
             if (!(value.get(name) instanceof JsonString)) {
                 return false;

@@ -6,6 +6,7 @@ import dev.thalweg.container.Resolved;
 import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaParts;
+import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
@@ -143,13 +144,25 @@ final class Structures {
         }
         Map<String, SharedObject<?, ?>> then = earlier.initialObjects();
         now.forEach((name, part) -> {
-            if (labels.contains(ANCHORS + name) && !(part instanceof SharedString)) {
+            if (labels.contains(ANCHORS + name) && !(part instanceof SharedString) || hasComments(part)) {
                 restored.remove(name);
                 if (!part.snapshot().equals(then.getOrDefault(name, empty(part)).snapshot())) {
                     omitted.add(name + ": comments, which stay as they are");
                 }
             }
         });
+    }
+
+    /* Their anchors are gone if their texts have been removed for good. */
+    private static boolean hasComments(SharedObject<?, ?> part) {
+        if (part instanceof SharedMap map) {
+            for (String key : map.keys()) {
+                if (map.get(key) instanceof JsonObject value && StoredComments.isComment(value)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static SharedObject<?, ?> empty(SharedObject<?, ?> like) {
