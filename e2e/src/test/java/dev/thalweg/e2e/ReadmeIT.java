@@ -92,7 +92,8 @@ class ReadmeIT {
                 PlaywrightAssertions.assertThat(manager.getByLabel("Amount")).hasValue("1");
 
                 enter(clerk, "Amount", "900");
-                PlaywrightAssertions.assertThat(clerk.locator("form")).containsText("Only managers order more than 500");
+                PlaywrightAssertions.assertThat(clerk.locator("form"))
+                        .containsText("Only managers order more than 500");
                 enter(clerk, "Article", "Rope");
                 PlaywrightAssertions.assertThat(manager.getByLabel("Article")).hasValue("Rope");
                 PlaywrightAssertions.assertThat(manager.getByLabel("Amount")).hasValue("1");

@@ -104,7 +104,8 @@ class SuggestionsIT {
             ada.keyboard().type("Not ");
             await(suggested.replace("Bob: -May", "Ada: +Not ; Bob: -May"), ada, bob);
             ada.locator("label input").uncheck();
-            assertThat(ada.evaluate("highlighted('deletion')")).isEqualTo("Bob: Monday; Bob: never ; Bob: Tea; Bob: May");
+            assertThat(ada.evaluate("highlighted('deletion')"))
+                    .isEqualTo("Bob: Monday; Bob: never ; Bob: Tea; Bob: May");
             assertThat(bob.evaluate("highlighted('format')")).isEqualTo("Bob: rent");
             assertThat(markdown(service)).isEqualTo(original);
             screenshot(ada, "suggestions-editor");
@@ -112,7 +113,8 @@ class SuggestionsIT {
 
             decide(ada, bob);
             screenshot(ada, "suggestions-decided");
-            assertThat(markdown(service)).contains("The **rent** is due on Friday.", "Pets are never allowed, if *quiet*.",
+            assertThat(markdown(service)).contains("The **rent** is due on Friday.",
+                    "Pets are never allowed, if *quiet*.",
                     "\n- Copies cost", "抹茶 is free.", "|Cellar||", "\nSigned in June.");
         }
     }
@@ -229,6 +231,7 @@ class SuggestionsIT {
     }
 
     private static void screenshot(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/" + name + ".png")));
+        page.screenshot(
+                new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/" + name + ".png")));
     }
 }

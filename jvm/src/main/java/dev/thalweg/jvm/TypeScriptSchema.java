@@ -34,7 +34,8 @@ public final class TypeScriptSchema {
     private final boolean formats;
     private final boolean typed;
 
-    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module, boolean formats, boolean typed) {
+    private TypeScriptSchema(List<Declarations.Part> parts, int release, String module, boolean formats,
+            boolean typed) {
         this.release = release;
         this.parts = parts;
         this.module = module;

@@ -38,7 +38,8 @@ final class DemoProofreader implements Endpoint {
             "before", "utilize", "use", "commence", "begin", "approximately", "about");
     /* Whole words, but not those within the address of a link. */
     private static final Pattern PHRASE = Pattern.compile(
-            "(?<![\\p{L}\\d/.=#-])(" + String.join("|", PLAIN.keySet()) + ")(?![\\p{L}\\d/-])", Pattern.CASE_INSENSITIVE);
+            "(?<![\\p{L}\\d/.=#-])(" + String.join("|", PLAIN.keySet()) + ")(?![\\p{L}\\d/-])",
+            Pattern.CASE_INSENSITIVE);
     private static final int MOST_WAITING = 16;
     private static final int LIMIT_SECONDS = 30;
 
@@ -46,7 +47,8 @@ final class DemoProofreader implements Endpoint {
     private final Supplier<String> address;
     /* One request at a time, so that each sees the suggestions of the previous one and does not repeat them. */
     private final Executor worker = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MOST_WAITING), Thread.ofPlatform().name("thalweg-demo-proofreader").daemon().factory());
+            new ArrayBlockingQueue<>(MOST_WAITING),
+            Thread.ofPlatform().name("thalweg-demo-proofreader").daemon().factory());
 
     /** @param address returns the URL of the service */
     DemoProofreader(DemoTokens tokens, Supplier<String> address) {

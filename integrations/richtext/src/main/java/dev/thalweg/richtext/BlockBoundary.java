@@ -20,7 +20,8 @@ final class BlockBoundary {
             ShownText shown = new ShownText(text.contents(), editing);
             int first = shown.shownPosition(position);
             // The open schema also knows the containers of applications.
-            for (List<Block> child : Block.children(BlockReader.read(new Schema(Set.of(), true), shown.contents()), 0)) {
+            for (List<Block> child : Block.children(BlockReader.read(new Schema(Set.of(), true), shown.contents()),
+                    0)) {
                 int start = child.stream().mapToInt(Block::start).filter(at -> at != Run.NOT_STORED).min().orElse(-1);
                 if (start >= first) {
                     return shown.storedPosition(start);

@@ -38,7 +38,8 @@ final class EarlierSuggestions {
 
     private List<Tagged> at(Step step) {
         return PendingSuggestions.of(step.stored()).stream()
-                .filter(each -> SuggestionKeys.author(each.tag()).equals(author) && !shown.contains(each.id())).toList();
+                .filter(each -> SuggestionKeys.author(each.tag()).equals(author) && !shown.contains(each.id()))
+                .toList();
     }
 
     /** Returns the id of the earlier suggestion for each stretch that would only repeat one. */

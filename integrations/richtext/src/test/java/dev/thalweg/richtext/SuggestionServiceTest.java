@@ -135,7 +135,8 @@ class SuggestionServiceTest {
         List<String> names = List.of("eve", "kim");
         List<SharedDocument<SharedString>> reviewers = names.stream()
                 .map(name -> get(service.client(JsonObject.builder().put("id", name).put("name", name).build(),
-                        List.of(Scopes.READ, "part:suggest:text")).open("page", TYPE))).toList();
+                        List.of(Scopes.READ, "part:suggest:text")).open("page", TYPE)))
+                .toList();
         for (int i = 0; i < 40; i++) {
             get(service.settled());
             Author author = new Author(names.get(i % 2), names.get(i % 2));
@@ -199,8 +200,9 @@ class SuggestionServiceTest {
         bob.edit(text -> text.insertText(text.getLength() - 1, "!"));
         assertThat(changes(start)).isEqualTo("an oak by the lake here<ins Bob>!</ins>");
         ada.edit(text -> Suggestions.accept(text, ids(text)));
-        assertThat(List.of(changes(start), changes(suggested))).containsOnly("an <del Ada>oak</del><ins Ada>elm</ins> by"
-                + " the <strong><span data-change=\"formatted\" Ada>lake</span></strong> here<ins Bob>!</ins>");
+        assertThat(List.of(changes(start), changes(suggested)))
+                .containsOnly("an <del Ada>oak</del><ins Ada>elm</ins> by"
+                        + " the <strong><span data-change=\"formatted\" Ada>lake</span></strong> here<ins Bob>!</ins>");
     }
 
     @Test

@@ -199,7 +199,8 @@ class ErasureTest {
 
     @Test
     void suggestionsGetTheNewIdentityOfTheirAuthor() throws Exception {
-        JsonObject tag = JsonObject.builder().put("id", "s1").put("author", "cem-4417").put("name", "Cem Aydin").build();
+        JsonObject tag = JsonObject.builder().put("id", "s1").put("author", "cem-4417").put("name", "Cem Aydin")
+                .build();
         try (VersionedPlan plan = new VersionedPlan(at(null))) {
             SharedDocument<Dossier> ada = Dossier.open(plan.ada);
             int suggested = edit(ada, dossier -> {

@@ -72,7 +72,8 @@ public final class Lint {
                     .thenApplyAsync(unused -> compile(module, "src/test/java", TEST_CLASSES, TESTS), threads));
         }
         long failed = results.stream().filter(result -> !result.join()).count();
-        System.out.println("Java modules checked: " + classPaths.size() + ". Compilations with findings: " + failed + ".");
+        System.out.println(
+                "Java modules checked: " + classPaths.size() + ". Compilations with findings: " + failed + ".");
         return failed == 0 && !results.isEmpty();
     }
 

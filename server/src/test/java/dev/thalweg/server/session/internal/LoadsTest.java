@@ -123,7 +123,8 @@ class LoadsTest {
             tree.text("card " + i, text + " " + i);
         }
         StagedObjects staged = new StagedObjects(store, key("board"));
-        GitCommit commit = new GitCommit(new SummaryStore(staged).write(tree.build(), null), List.of(), "", "", 0, text);
+        GitCommit commit = new GitCommit(new SummaryStore(staged).write(tree.build(), null), List.of(), "", "", 0,
+                text);
         staged.put(commit);
         store.write(List.of(new StoreWrite.Put(key("board"), staged.objects()),
                 new StoreWrite.SetRef(key("board"), "board", commit.id())));

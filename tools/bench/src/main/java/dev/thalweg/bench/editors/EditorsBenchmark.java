@@ -42,7 +42,8 @@ public final class EditorsBenchmark implements Callable<Integer> {
         }
 
         String header() {
-            return "| µs per keystroke | " + columns + " |\n|---|" + "--:|".repeat(columns.split("\\|", -1).length) + "\n";
+            return "| µs per keystroke | " + columns + " |\n|---|" + "--:|".repeat(columns.split("\\|", -1).length)
+                    + "\n";
         }
     }
 

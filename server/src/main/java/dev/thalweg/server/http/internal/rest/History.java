@@ -97,7 +97,8 @@ public final class History {
                     yield JsonObject.EMPTY;
                 }
 
-                case ERASE -> erasures.erase(key, pointOrLatest(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
+                case ERASE ->
+                        erasures.erase(key, pointOrLatest(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
                 case RESTORE -> restores.answer(caller,
                         loading(key, source, load -> replay(key, source).restore(arguments)));
             };

@@ -64,8 +64,10 @@ final class Redaction {
         JsonObject replacement = JsonObject.of("id", JsonValue.of(newId), "name", JsonValue.of(newName));
         ReplacedAuthor suggestions = new ReplacedAuthor(id, newId, newName);
         return new Redaction(store, key, user -> wanted.equals(Authors.user(user).get("id")) ? replacement : user,
-                value -> StoredComments.replace(suggestions.replace(value), comment -> wanted.equals(comment.get("author"))
-                        ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName)) : comment));
+                value -> StoredComments.replace(suggestions.replace(value),
+                        comment -> wanted.equals(comment.get("author"))
+                                ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName))
+                                : comment));
     }
 
     JsonObject user(JsonObject claim) {
