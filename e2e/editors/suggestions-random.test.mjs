@@ -69,6 +69,8 @@ async function assertHighlights(editor) {
     const ids = new Set(tags.filter(({ key }) => /^\$(insertion|deletion|format)/.test(key)).map(({ id }) => id));
     assert.deepEqual(editor.suggestions.list().map(({ id, inserted, deleted }) => [id, inserted, deleted]).sort(),
         [...ids].map((id) => [id, plain(id, "$insertion"), plain(id, "$deletion:")]).sort());
+    const starts = editor.suggestions.list().map(({ id }) => editor.suggestions.range(id).from);
+    assert.deepEqual(starts, starts.toSorted((one, other) => one - other));
 }
 
 async function inTurn(t, seed) {

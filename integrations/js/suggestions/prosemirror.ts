@@ -1,5 +1,6 @@
 // Shows the suggestions of a text in ProseMirror, and decides on those at the selection.
 
+import type { ResolvedPos } from "prosemirror-model";
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
@@ -45,14 +46,26 @@ function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange |
     return range;
 }
 
-/** Returns the decorations with those of the blocks in a range made anew, or undefined if they are right. */
+/** Widens a range inside a block to the runs that it touches. Returns undefined if the whole block must be checked. */
+function surroundings(state: EditorState, runs: Runs, decorations: DecorationSet, start: ResolvedPos, end: ResolvedPos): TextRange | undefined {
+    const shift = start.pos - toTextPosition(state, start.pos)!;
+    const touched = runs.within(start.pos - shift - 1, end.pos - shift + 1);
+    const from = Math.min(start.pos - 1, (touched[0]?.from ?? Infinity) + shift);
+    const to = Math.max(end.pos + 1, (touched.at(-1)?.to ?? -Infinity) + shift);
+    const isEnough = from > start.start() && to < start.end() && toTextPosition(state, from) === from - shift && toTextPosition(state, to) === to - shift
+        && decorations.find(from + 1, to - 1).every((each) => each.from >= from && each.to <= to);
+    return isEnough ? { from, to } : undefined;
+}
+
+/** Returns the decorations with those around a range made anew, or undefined if they are right. */
 function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, range: TextRange): DecorationSet | undefined {
     const [start, end] = [range.from, range.to].map((position) => state.doc.resolve(Math.min(position, state.doc.content.size)));
     // Merged cells show blocks in another order than the text has, but inside their table.
     const isTyping = start!.parent.isTextblock && start!.sameParent(end!);
-    const from = isTyping ? start!.before() : start!.depth > 0 ? start!.before(1) : start!.pos;
-    const to = isTyping ? end!.after() : end!.depth > 0 ? end!.after(1) : end!.pos;
-    const edge = isTyping ? 1 : 0;
+    const near = isTyping ? surroundings(state, runs, decorations, start!, end!) : undefined;
+    const from = near?.from ?? (isTyping ? start!.before() : start!.depth > 0 ? start!.before(1) : start!.pos);
+    const to = near?.to ?? (isTyping ? end!.after() : end!.depth > 0 ? end!.after(1) : end!.pos);
+    const edge = isTyping && !near ? 1 : 0;
     const stored = { from: toTextPosition(state, from + edge)! - edge, to: toTextPosition(state, to - edge)! + edge };
     const isInside = (decoration: Decoration) => decoration.to > from && decoration.from < to;
     // The parts of one format have the same decoration.

@@ -44,9 +44,14 @@ interface Entry {
     readonly id: string;
     readonly runs: Set<Run>;
     snapshot?: Suggestion;
-    changed: boolean;
-    /** The version of the last list that has it. */
-    listed: number;
+    /** Its place in the last list, if that has it. */
+    index: number;
+}
+
+function startOf({ runs }: Entry): number {
+    let start = Infinity;
+    runs.forEach(({ from }) => (start = Math.min(start, from)));
+    return start;
 }
 
 function snapshotOf({ id, runs }: Entry): Suggestion {
@@ -70,7 +75,9 @@ export class Runs {
     /* The length of the text after the events so far. */
     #length: number;
     #version = 0;
-    #listed = -1;
+    /* The entries of the last list, and those that have changed since. */
+    #listed: Entry[] = [];
+    readonly #changed = new Set<Entry>();
     #list: readonly Suggestion[] = [];
 
     constructor(readonly text: CollaborativeText) {
@@ -105,25 +112,31 @@ export class Runs {
 
     list(): readonly Suggestion[] {
         this.#refresh();
-        if (this.#listed !== this.#version) {
-            const list: Suggestion[] = [];
-            for (const { entries } of this.#runs) {
-                for (const entry of entries) {
-                    if (entry.changed) {
-                        const snapshot = snapshotOf(entry);
-                        entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
-                        entry.changed = false;
-                    }
-                    if (entry.listed !== this.#version) {
-                        entry.listed = this.#version;
-                        list.push(entry.snapshot!);
-                    }
-                }
-            }
+        if (this.#changed.size === 0) {
+            return this.#list;
+        }
+        const changed = [...this.#changed];
+        this.#changed.clear();
+        for (const entry of changed.filter(({ runs }) => runs.size > 0)) {
+            const snapshot = snapshotOf(entry);
+            entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
+        }
+        if (!changed.every((entry) => this.#isInPlace(entry))) {
+            this.#listed = [...new Set(this.#runs.flatMap(({ entries }) => entries))];
+            const list = this.#listed.map((entry, index) => Object.assign(entry, { index }).snapshot!);
             this.#list = list.length === this.#list.length && list.every((each, i) => each === this.#list[i]) ? this.#list : list;
-            this.#listed = this.#version;
+        } else if (changed.some(({ index, snapshot }) => snapshot !== this.#list[index])) {
+            const list = this.#list.slice();
+            changed.forEach(({ index, snapshot }) => (list[index] = snapshot!));
+            this.#list = list;
         }
         return this.#list;
+    }
+
+    /* Typing in a suggestion leaves the order as it is. */
+    #isInPlace(entry: Entry): boolean {
+        const [previous, next, start] = [this.#listed[entry.index - 1], this.#listed[entry.index + 1], startOf(entry)];
+        return this.#listed[entry.index] === entry && start < (next ? startOf(next) : Infinity) && (!previous || startOf(previous) < start);
     }
 
     /* Returns the index of the first run that passes a test, which all later ones pass, too. */
@@ -166,7 +179,13 @@ export class Runs {
                 const index = this.#runs.indexOf(unread, this.#search((run) => run.to >= unread.to));
                 this.#replace(index, index + 1, this.#read(unread.from, unread.to));
             }
-            this.#emptied.splice(0).forEach(({ id, runs }) => runs.size === 0 && this.#entries.delete(id));
+            for (const entry of this.#emptied.splice(0).filter(({ runs }) => runs.size === 0)) {
+                this.#entries.delete(entry.id);
+                // Otherwise the set would grow in a page that never asks for the list.
+                if (this.#listed[entry.index] !== entry) {
+                    this.#changed.delete(entry);
+                }
+            }
         }
     }
 
@@ -178,7 +197,7 @@ export class Runs {
             const all = marksOf(span.attributes);
             const marks = all.filter(({ pending }) => pending);
             const entries = [...new Set(marks.map(({ tag }) => tag.id))].sort().map((id) => {
-                const entry = this.#entries.get(id) ?? { id, runs: new Set<Run>(), changed: true, listed: -1 };
+                const entry = this.#entries.get(id) ?? { id, runs: new Set<Run>(), index: -1 };
                 this.#entries.set(id, entry);
                 return entry;
             });
@@ -191,14 +210,14 @@ export class Runs {
             this.#unread.delete(run);
             for (const entry of run.entries) {
                 entry.runs.delete(run);
-                entry.changed = true;
+                this.#changed.add(entry);
                 this.#emptied.push(entry);
             }
         }
         for (const run of added) {
             for (const entry of run.entries) {
                 entry.runs.add(run);
-                entry.changed = true;
+                this.#changed.add(entry);
             }
         }
         if (added.length <= MAX_ARGUMENTS) {
