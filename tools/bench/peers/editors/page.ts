@@ -94,8 +94,9 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
         return view([collaboration({ text }), commentHighlights({ comments, onSelect() {} })]);
     }, { ".thalweg-comment": THREADS }),
 
-    editing: (doc) => withSuggestions(doc, false),
-    suggesting: (doc) => withSuggestions(doc, true),
+    editing: (doc) => withSuggestions(doc, SUGGESTIONS, false),
+    suggestingFirst: (doc) => withSuggestions(doc, 0, true),
+    suggesting: (doc) => withSuggestions(doc, SUGGESTIONS, true),
 };
 
 /* Returns words that are spread evenly over the paragraphs. The first of each is the word into which is typed. */
@@ -109,18 +110,18 @@ function wordsOf(paragraphs: number, count: number): { from: number; to: number 
 }
 
 /* Another user has suggested to replace each of the words. */
-function withSuggestions(doc: Node, suggesting: boolean): Promise<Pair> {
+function withSuggestions(doc: Node, count: number, suggesting: boolean): Promise<Pair> {
     return sharedString(doc, (container, isSender) => {
         const { text } = container.initialObjects;
         const reviewer = new Suggestions({ container, text, user: { id: "eve", name: "Eve" } });
-        for (const { from, to } of wordsOf(doc.childCount, isSender ? SUGGESTIONS : 0).sort((one, other) => other.from - one.from)) {
+        for (const { from, to } of wordsOf(doc.childCount, isSender ? count : 0).sort((one, other) => other.from - one.from)) {
             reviewer.suggest([{ retain: from }, { delete: to - from }, { insert: "x" }]);
         }
         const suggestions = new Suggestions({ container, text, user: { id: "ada", name: "Ada" } });
         suggestions.suggesting = suggesting;
         suggestions.on("changed", () => suggestions.list());
         return view([collaboration({ text, suggestions }), suggestionHighlights({ suggestions, onSelect() {} })]);
-    }, { ".thalweg-insertion": SUGGESTIONS, ".thalweg-deletion": SUGGESTIONS });
+    }, { ".thalweg-insertion": count, ".thalweg-deletion": count });
 }
 
 const PARTS = { initialObjects: { text: SharedString, comments: SharedMap } };

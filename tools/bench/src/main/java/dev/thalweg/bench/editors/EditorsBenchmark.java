@@ -31,12 +31,13 @@ public final class EditorsBenchmark implements Callable<Integer> {
             "ProseMirror alone | y-prosemirror | Thalweg, local-first text | Thalweg, SharedString");
     private static final Table COMMENTS = new Table("comments", List.of("string", "threads"),
             "no comments | 1,000 threads | ratio");
-    private static final Table SUGGESTIONS = new Table("suggestions", List.of("string", "editing", "suggesting"),
-            "no suggestions | 1,000, editing | 1,000, suggesting | ratio, editing | ratio, suggesting");
+    private static final Table SUGGESTIONS = new Table("suggestions",
+            List.of("string", "editing", "suggestingFirst", "suggesting"),
+            "editing, none | editing, 1,000 | suggesting, none | suggesting, 1,000 | ratio, editing | ratio, suggesting");
 
     /** The name of a table in the page, the products of {@code page.ts} that it compares, and its columns. */
     private record Table(String name, List<String> products, String columns) {
-        /** Whether the first product is the base for a ratio of each other one. */
+        /** Whether every second product has a ratio to the one before it. */
         boolean hasRatios() {
             return !equals(PRODUCTS);
         }
@@ -121,9 +122,9 @@ public final class EditorsBenchmark implements Callable<Integer> {
             all.add(typing);
             all.add(receiving);
         }
-        for (int i = 2; kind.hasRatios() && i < all.size(); i += 2) {
-            local.append(ratio(all.get(i), all.get(0)));
-            remote.append(ratio(all.get(i + 1), all.get(1)));
+        for (int i = 2; kind.hasRatios() && i < all.size(); i += 4) {
+            local.append(ratio(all.get(i), all.get(i - 2)));
+            remote.append(ratio(all.get(i + 1), all.get(i - 1)));
         }
         return local + "\n" + remote + "\n";
     }
