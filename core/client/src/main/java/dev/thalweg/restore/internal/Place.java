@@ -3,6 +3,7 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import java.util.function.BooleanSupplier;
 
 /** The data structure that is being restored, as a part of its document. */
 interface Place {
@@ -21,4 +22,7 @@ interface Place {
 
     /** Reports what is left out, and why. */
     void omit(String what);
+
+    /** Adds a test of whether a concurrent edit has cancelled the edits. It runs when they have been sequenced. */
+    void repeatIf(BooleanSupplier cancelled);
 }

@@ -17,14 +17,18 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.MessageType;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client that connects to restore an earlier state, and then disconnects. The service cannot tell it from the user's
- * other clients, so rules, limited tokens, locks and the history treat its one batch like any other edit.
+ * other clients, so rules, limited tokens, locks and the history treat its batch like any other edit. It
+ * makes a second batch only if a concurrent edit has cancelled a part of the first.
  */
 public final class Restorer {
     /** The type of its client. */
@@ -51,6 +55,8 @@ public final class Restorer {
     private final Turn turn;
     private final Consumer<Exception> errors;
     private final Outcome<JsonObject> outcome;
+    private final List<BooleanSupplier> cancellations = new ArrayList<>();
+    private boolean cancelled;
     private @Nullable List<String> omitted;
     private int sequenceNumber;
     private boolean started;
@@ -102,6 +108,7 @@ public final class Restorer {
             } else if (event instanceof ContainerEvent.Sequenced sequenced && sequenced.local()
                     && sequenced.message().type() == MessageType.OP) {
                 sequenceNumber = sequenced.message().sequenceNumber();
+                cancelled = cancellations.stream().anyMatch(BooleanSupplier::getAsBoolean);
             } else if (event instanceof ContainerEvent.Sequenced && container.dirty() && turn.isLost()) {
                 fail(Failure.temporary(503, "The restore was not stored, and another one has begun; repeat it"));
             } else if (event instanceof ContainerEvent.ConnectionChanged || event instanceof ContainerEvent.Saved
@@ -121,7 +128,7 @@ public final class Restorer {
         if (done) {
             return;
         }
-        if (omitted != null && !container.dirty()) {
+        if (omitted != null && !container.dirty() && !cancelled) {
             done = true;
             container.dispose();
             outcome.succeeded(JsonObject.builder().put("sequenceNumber", sequenceNumber)
@@ -141,7 +148,7 @@ public final class Restorer {
                 }
             }
             attach(new ArrayDeque<>(request.earlier().parts().removedAttachments(container)));
-        } else if (attached && omitted == null && turn.isReached()) {
+        } else if (attached && (omitted == null || cancelled && !container.dirty()) && turn.isReached()) {
             edit();
         }
     }
@@ -177,10 +184,14 @@ public final class Restorer {
     private void edit() {
         sequenceNumber = container.sequenceNumber();
         turn.sending();
+        cancelled = false;
+        cancellations.clear();
         try {
             Lineage lineage = request.log().follow(sequenceNumber);
-            omitted = container.runTransaction(
-                    () -> Structures.restore(request.earlier(), container, lineage, request.parts()));
+            Set<String> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
+            all.addAll(container.runTransaction(
+                    () -> Structures.restore(request.earlier(), container, lineage, request.parts(), cancellations)));
+            omitted = List.copyOf(all);
         } catch (EditTooLarge e) {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
             return;

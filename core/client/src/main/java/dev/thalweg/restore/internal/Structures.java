@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,7 @@ final class Structures {
     private final Map<String, Handle> stores = new HashMap<>();
     private final ArrayDeque<Pair> due = new ArrayDeque<>();
     private final Set<String> omitted = new LinkedHashSet<>();
+    private final List<BooleanSupplier> cancellations = new ArrayList<>();
 
     private Structures(Replica earlier, Container present, Lineage lineage, Consumer<String> nextId) {
         this.earlier = earlier.container();
@@ -70,12 +72,15 @@ final class Structures {
     /**
      * Makes the edits. Must be called in a transaction.
      *
-     * @param chosen the names of the parts to restore, or null for all but comments
+     * @param chosen        the names of the parts to restore, or null for all but comments
+     * @param cancellations receives the tests of {@link Place#repeatIf}
      * @return what was left out
      */
-    static List<String> restore(Replica earlier, Container present, Lineage lineage, @Nullable List<String> chosen) {
+    static List<String> restore(Replica earlier, Container present, Lineage lineage, @Nullable List<String> chosen,
+            List<BooleanSupplier> cancellations) {
         Structures structures = new Structures(earlier, present, lineage, id -> {});
         structures.restore(chosen);
+        cancellations.addAll(structures.cancellations);
         return List.copyOf(structures.omitted);
     }
 
@@ -361,6 +366,11 @@ final class Structures {
         @Override
         public JsonValue value(JsonValue earlierValue) {
             return Structures.this.value(part, earlierValue);
+        }
+
+        @Override
+        public void repeatIf(BooleanSupplier cancelled) {
+            cancellations.add(cancelled);
         }
 
         @Override

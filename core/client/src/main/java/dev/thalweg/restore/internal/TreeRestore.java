@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +30,16 @@ final class TreeRestore {
     private final TreeMatch match;
     private final ArrayDeque<Runnable> replacements = new ArrayDeque<>();
     private final List<Runnable> removals = new ArrayList<>();
+    private final Set<TreeNode> copies = new HashSet<>();
+    /* The arrays from which nodes were moved to other ones, by these nodes. */
+    private final Map<TreeNode, TreeNode> sources = new LinkedHashMap<>();
+    /* The nodes that existed before, and below which those have been put. */
+    private final Set<TreeNode> destinations = new LinkedHashSet<>();
+    private final boolean comparesOnly;
 
-    private TreeRestore(TreeMatch match) {
+    private TreeRestore(TreeMatch match, boolean comparesOnly) {
         this.match = match;
+        this.comparesOnly = comparesOnly;
     }
 
     /** Makes the edits, or none if the content does not fit the present schema. */
@@ -52,7 +60,7 @@ final class TreeRestore {
                 place.omit("the tree, which had no content and whose schema now requires some");
             }
         } else {
-            new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree), place))
+            new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree), place), lineage.comparesOnly())
                     .restore(root, tree, place);
         }
     }
@@ -71,11 +79,40 @@ final class TreeRestore {
                         replacements.remove().run();
                     }
                     removals.forEach(Runnable::run);
+                    if (!comparesOnly && !sources.isEmpty()) {
+                        // A move to a place that a user has removed meanwhile would take the node out of the document.
+                        tree.transaction(List.copyOf(destinations), () -> {});
+                        place.repeatIf(this::wasCancelled);
+                    }
                 });
             } catch (IllegalArgumentException e) {
                 place.omit("the tree, whose content does not fit its present schema: " + e.getMessage());
             }
         });
+    }
+
+    private boolean wasCancelled() {
+        return !destinations.stream().allMatch(TreeRestore::isInDocument) || sources.entrySet().stream()
+                .anyMatch(move -> !isInDocument(move.getKey()) || move.getValue().equals(move.getKey().parent()));
+    }
+
+    private static boolean isInDocument(TreeNode node) {
+        return node.status() == TreeNode.Status.IN_DOCUMENT;
+    }
+
+    private void move(TreeNode node, TreeNode array, int gap) {
+        TreeNode source = Objects.requireNonNull(node.parent());
+        array.move(gap, source, node.index(), node.index() + 1);
+        if (!source.equals(array)) {
+            sources.put(node, source);
+            TreeNode destination = array;
+            for (TreeNode above = array; above != null; above = above.parent()) {
+                destination = copies.contains(above) ? above.parent() : destination;
+            }
+            if (destination != null) {
+                destinations.add(destination);
+            }
+        }
     }
 
     /* A node cannot be moved into a field, so the one that is there stays if edits can make it right. */
@@ -120,11 +157,11 @@ final class TreeRestore {
         for (int i = 0; i < indexes.length; i++) {
             TreeNode node = match.present(earlier.get(i));
             int gap = stays[i] || i == 0 ? 0 : nodes.get(i - 1).index() + 1;
-            if (node == null || node.index() < 0 || node.status() != TreeNode.Status.IN_DOCUMENT) {
+            if (node == null || node.index() < 0 || !isInDocument(node)) {
                 node = array.insert(gap, List.of(content(earlier.get(i)))).get(0);
                 copied[i] = true;
             } else if (!stays[i]) {
-                array.move(gap, Objects.requireNonNull(node.parent()), node.index(), node.index() + 1);
+                move(node, array, gap);
             }
             nodes.add(node);
         }
@@ -151,6 +188,7 @@ final class TreeRestore {
     /* Fills the arrays that `content` has left empty. */
     private void complete(TreeNode earlier, TreeNode copy) {
         if (match.hasMatchInside(earlier)) {
+            copies.add(copy);
             if (earlier.kind() == TreeNode.Kind.ARRAY) {
                 elements(earlier.children(), copy);
             } else {
