@@ -133,6 +133,27 @@ class UndoAfterRejectionTest {
     }
 
     @Test
+    void aRejectedUndoOfARowLeavesItsCells() {
+        Author author = new Author();
+        author.edit(false, () -> {
+            author.matrix.insertRows(1, 1);
+            author.matrix.setCell(1, 0, JsonValue.of("kept"));
+        });
+        author.container.connect();
+        author.rig.service.advance(20_000);
+        JsonValue expected = author.matrix.snapshot();
+
+        author.container.disconnect();
+        author.front.forbidden = text -> text.contains("rows");
+        author.undo.undoOperation();
+        assertThat(author.matrix.rowCount()).isEqualTo(1);
+        author.container.connect();
+        author.rig.service.advance(20_000);
+        assertThat(author.matrix.snapshot()).isEqualTo(expected);
+        assertThat(author.container.dirty()).isFalse();
+    }
+
+    @Test
     void randomTransactions() {
         for (int seed = 0; seed < 25; seed++) {
             Random random = new Random(seed);

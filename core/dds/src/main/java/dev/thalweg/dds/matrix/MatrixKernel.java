@@ -412,7 +412,9 @@ final class MatrixKernel
         int row = rows.sequence.positions().position(write.row.lines, write.row.index, View.after(write.afterRows));
         int column = columns.sequence.positions().position(write.column.lines, write.column.index,
                 View.after(write.afterColumns));
-        if (stored ? row < 0 || column < 0 : write.row.position() < 0 || write.column.position() < 0) {
+        // An undo clears the cells of a line before it removes that. If it is rejected, these writes must go with it.
+        boolean keepsHidden = stored || operation.restored || operation.reverts;
+        if (keepsHidden ? row < 0 || column < 0 : write.row.position() < 0 || write.column.position() < 0) {
             // The write stays in its cell, where an undo or a rejection of the removal finds it.
             write.unsent = true;
             return null;
