@@ -14,9 +14,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +24,11 @@ final class ContainerPast implements ReplicaPast {
     private final ContainerReplica replica;
     private final Container container;
     private final ChunkReassembler chunks = new ChunkReassembler();
-    /* For what can be the id of a structure, the last followed operation that has edited it. */
-    private final Map<String, Integer> edited = new HashMap<>();
     private final List<RepeatedContent> repetitions = new ArrayList<>();
     private @Nullable References references;
     private boolean following;
+    /* The last followed message that has edited a structure which was deleted at the point and had not returned. */
+    private int lastEditOfDeleted;
 
     ContainerPast(ContainerReplica replica) {
         this.replica = replica;
@@ -75,20 +73,24 @@ final class ContainerPast implements ReplicaPast {
             }
         }
         following = true;
-        read(message, operation -> {
-            References.mentions(Garbage.target(operation), id -> edited.put(id, message.sequenceNumber()));
-            Garbage.refers(operation, atPoint::reach);
-        });
+        List<Replica.Operation> operations = new ArrayList<>();
+        read(message, operations::add);
+        // A restore brings back a structure and removes content from it in one message, so nobody sees that content.
+        for (Replica.Operation operation : operations) {
+            References.mentions(Garbage.target(operation), id -> {
+                if (atPoint.isUnreached(id)) {
+                    lastEditOfDeleted = message.sequenceNumber();
+                }
+            });
+        }
+        operations.forEach(operation -> Garbage.refers(operation, atPoint::reach));
         var unused = replica.apply(message);
         repetitions.forEach(each -> each.applied(message.sequenceNumber()));
     }
 
     @Override
     public int lastUseOfDeleted() {
-        int last = 0;
-        for (String id : unreferenced()) {
-            last = Math.max(last, edited.getOrDefault(id, 0));
-        }
+        int last = lastEditOfDeleted;
         for (RepeatedContent each : repetitions) {
             last = Math.max(last, each.last());
         }

@@ -80,6 +80,11 @@ final class References {
         return new LinkedHashSet<>(unreached.keySet());
     }
 
+    /** Returns whether an id is one of these. */
+    boolean isUnreached(String id) {
+        return unreached.containsKey(id);
+    }
+
     /** Returns the channels of these candidates. */
     Set<Channel> unreachedChannels() {
         Set<Channel> channels = new HashSet<>();

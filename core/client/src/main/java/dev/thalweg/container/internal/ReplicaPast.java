@@ -29,7 +29,8 @@ public interface ReplicaPast {
 
     /**
      * Returns the sequence number of the last followed operation that edits or repeats what had been deleted before the
-     * first one, and has not returned since; or 0 if there is none.
+     * first one; or 0 if there is none. An edit counts until the message in which its structure returns, and a
+     * repetition counts unless its content has returned since.
      */
     int lastUseOfDeleted();
 
