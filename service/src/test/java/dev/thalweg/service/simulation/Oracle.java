@@ -163,6 +163,9 @@ final class Oracle {
         if (item == null) {
             return;
         }
+        // Of a card that an undo and a restore have brought back, the undo's stays if the restored one is unchanged.
+        boolean inRestoredCopy = item.left && restored && before.within(entry, name -> before.doubled.contains(name)
+                && !after.doubled.contains(name) && user.reverted.contains(name));
         item.left = true;
         if (author.restore() != null) {
             View point = at(author.restore().point());
@@ -171,7 +174,7 @@ final class Oracle {
                     NOTHING_VANISHES, () -> "a restore has removed " + entry);
         } else if (suggestions.removedByDecision(entry, user)) {
             item.lostBy = null;
-        } else if (!user.written.contains(entry.place()) && !before.within(entry,
+        } else if (!inRestoredCopy && !user.written.contains(entry.place()) && !before.within(entry,
                 name -> !after.has(name) && (user.removed.contains(name) || user.reverted.contains(name)))) {
             require(before.within(entry, user.moved::contains), NOTHING_VANISHES,
                     () -> "an edit of " + user + " has removed " + entry);

@@ -252,7 +252,8 @@ final class World {
             await(() -> runningTabs().stream().allMatch(Tab::isIdle));
             before = head();
             scheduler.advance(3000);
-        } while (head() != before);
+            // A page that seemed idle may not have noticed yet that its connection was cut.
+        } while (head() != before || !runningTabs().stream().allMatch(Tab::isIdle));
     }
 
     private void await(BooleanSupplier condition) {
