@@ -31,6 +31,7 @@ final class IncomingRestores {
         ChannelDriver.restores(object).whenCaughtUp = whenCaughtUp;
         Quorum.Member sender = container.quorum.member(context.clientId());
         if (sender != null && RestoreClient.is(sender.client())) {
+            container.submissions.returns.restoring();
             ChannelDriver.restores(object).receiving(new Author(sender.client()), context);
         }
     }

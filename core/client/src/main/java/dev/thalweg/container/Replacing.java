@@ -5,6 +5,7 @@ import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -39,7 +40,8 @@ final class Replacing implements PendingOp.Owner {
     private final List<PendingOp> refused = new ArrayList<>();
     /* The edits that were sent again. */
     private final List<PendingOp.Edit> repeated = new ArrayList<>();
-    private final List<UnsentEdit> rejected = new ArrayList<>();
+    /* Those of them that were rejected, or whose place was deleted before they were sequenced. */
+    private final List<UnsentEdit> returned = new ArrayList<>();
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
     private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
@@ -72,10 +74,8 @@ final class Replacing implements PendingOp.Owner {
                             PartAdditions.follow(container);
                         }
                         events = container.subscribe(event -> on(container, event));
-                        forwarding = container.onRejectedEdit(edit -> {
-                            rejected.addAll(edit.edits());
-                            previous.submissions.reject(edit, 0);
-                        });
+                        forwarding = container.onRejectedEdit(edit -> previous.submissions.reject(edit, 0));
+                        container.submissions.returns.keeper = new Collector();
                         advance();
                     }
 
@@ -155,16 +155,20 @@ final class Replacing implements PendingOp.Owner {
             reason = recreated ? DELETED : "the service has lost edits that it had acknowledged";
             unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
         }
+        container.submissions.returns.end();
+        container.submissions.returns.keeper = null;
         // Neither container has received a message about such a deletion.
         for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, repeated)) {
-            refuse(edit, Returns.DELETED);
+            if (!returned.contains(UnsentEdit.of(edit, Returns.DELETED))) {
+                refuse(edit, Returns.DELETED);
+            }
         }
         unsent.addAll(container.submissions.refused);
         container.submissions.refused.clear();
         if (previous.store != null) {
             unsent.addAll(previous.submissions.refused);
         }
-        previous.submissions.returns.replaced(container, rejected);
+        previous.submissions.returns.replaced(container, returned);
         previous.submissions.stored(refused);
         try {
             listener.on(new Replacement(container, unsent));
@@ -312,4 +316,28 @@ final class Replacing implements PendingOp.Owner {
 
     @Override
     public void rollback(PendingOp operation) {}
+
+    /** Collects what the new container returns. It copies no state, because the previous container shows the edits. */
+    private final class Collector implements Returns.Keeper {
+        @Override
+        public boolean watches() {
+            return true;
+        }
+
+        @Override
+        public StoredCopy capture(Map<Channel, EarlierView> before) {
+            return new StoredCopy();
+        }
+
+        @Override
+        public void began(StoredCopy state) {}
+
+        @Override
+        public void ended(StoredCopy state) {
+            returned.addAll(state.unsent);
+        }
+
+        @Override
+        public void continueIn(Container replacement) {}
+    }
 }

@@ -49,6 +49,8 @@ final class Returns {
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
         boolean rejections;
+        /* Whether an operation was acknowledged since it began, or since the last restore. */
+        boolean acknowledged;
 
         Run(StoredCopy state, int newest) {
             this.state = state;
@@ -107,7 +109,7 @@ final class Returns {
         }
     }
 
-    /** Called when the container is replaced, with its edits that were rejected when the next one sent them. */
+    /** Called when the container is replaced, with its edits that the next one has sent without an effect. */
     void replaced(Container replacement, List<UnsentEdit> edits) {
         end();
         if (!edits.isEmpty()) {
@@ -157,6 +159,26 @@ final class Returns {
         end();
         run = begun;
         keeping.began(begun.state);
+    }
+
+    /** Called when an operation of this client has been sequenced. */
+    void acknowledged() {
+        if (run != null) {
+            run.acknowledged = true;
+        }
+    }
+
+    /** Called before an operation of a restore, which can bring back a place without what has arrived in it. */
+    void restoring() {
+        if (run != null && run.acknowledged) {
+            run.acknowledged = false;
+            deletions.renew();
+            for (int i = 0; i < run.missing.size(); i++) {
+                if (run.missing.get(i).getAsBoolean()) {
+                    run.missing.set(i, () -> true);
+                }
+            }
+        }
     }
 
     /** Ends the run if all its batches are decided, or cannot be sent. */

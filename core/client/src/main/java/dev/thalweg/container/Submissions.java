@@ -521,6 +521,7 @@ final class Submissions implements BatchOrder {
     /** Acknowledges an operation of a batch. If it has had no effect, it becomes pending again. */
     void acknowledge(PendingOp operation, PendingBatch batch, OperationContext context) {
         operation.owner().acknowledge(operation, context);
+        returns.acknowledged();
         if (operation instanceof PendingOp.Edit edit && edit.owner().mustRepeat(edit)) {
             pending.addCancelled(edit, batch.idOf(edit));
         }
