@@ -154,7 +154,9 @@ export class Runs {
         for (const { at, length, edits } of changesOf(all, MAX_SEPARATE_CHANGES).reverse()) {
             const runs = this.#runs;
             const growth = growthOf(edits);
-            const [first, end] = [this.#search((run) => run.to >= at), this.#search((run) => run.from > at + length)];
+            // Ordinary typing changes only the runs that it divides. Other edits also change those at their ends.
+            const reach = length === 0 && this.#unread.size === 0 && !hasSuggestionKeys(edits) ? 0 : 1;
+            const [first, end] = [this.#search((run) => run.to + reach > at), this.#search((run) => run.from >= at + length + reach)];
             for (let i = end; i < runs.length; i++) {
                 runs[i]!.from += growth;
                 runs[i]!.to += growth;
