@@ -94,6 +94,7 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
         return view([collaboration({ text }), commentHighlights({ comments, onSelect() {} })]);
     }, { ".thalweg-comment": THREADS }),
 
+    editingFirst: (doc) => withSuggestions(doc, 0, false),
     editing: (doc) => withSuggestions(doc, SUGGESTIONS, false),
     suggestingFirst: (doc) => withSuggestions(doc, 0, true),
     suggesting: (doc) => withSuggestions(doc, SUGGESTIONS, true),

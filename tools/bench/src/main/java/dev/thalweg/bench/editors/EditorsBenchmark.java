@@ -32,12 +32,13 @@ public final class EditorsBenchmark implements Callable<Integer> {
     private static final Table COMMENTS = new Table("comments", List.of("string", "threads"),
             "no comments | 1,000 threads | ratio");
     private static final Table SUGGESTIONS = new Table("suggestions",
-            List.of("string", "editing", "suggestingFirst", "suggesting"),
-            "editing, none | editing, 1,000 | suggesting, none | suggesting, 1,000 | ratio, editing | ratio, suggesting");
+            List.of("string", "editingFirst", "editing", "suggestingFirst", "suggesting"),
+            "without the plugin | editing, none | editing, 1,000 | suggesting, none | suggesting, 1,000"
+                    + " | ratio, editing | ratio, suggesting");
 
     /** The name of a table in the page, the products of {@code page.ts} that it compares, and its columns. */
     private record Table(String name, List<String> products, String columns) {
-        /** Whether every second product has a ratio to the one before it. */
+        /** Whether the last products form pairs, each of which has a ratio. */
         boolean hasRatios() {
             return !equals(PRODUCTS);
         }
@@ -122,7 +123,7 @@ public final class EditorsBenchmark implements Callable<Integer> {
             all.add(typing);
             all.add(receiving);
         }
-        for (int i = 2; kind.hasRatios() && i < all.size(); i += 4) {
+        for (int i = 2 + all.size() % 4; kind.hasRatios() && i < all.size(); i += 4) {
             local.append(ratio(all.get(i), all.get(i - 2)));
             remote.append(ratio(all.get(i + 1), all.get(i - 1)));
         }
