@@ -67,7 +67,9 @@ export function insertBefore(text, word, insert) {
 /** Returns a function that returns how many changes this replica has made since. */
 export function countWrites(text) {
     let writes = 0;
-    text.collaborative().on("changed", (event) => (writes += Number(event.local)));
+    // A string itself removes the copy of an undo if another user has deleted that text first. Bindings always name an origin.
+    const isRepair = ({ origin, edits }) => !origin && edits.every((edit) => "delete" in edit || "retain" in edit && !edit.attributes);
+    text.collaborative().on("changed", (event) => (writes += Number(event.local && !isRepair(event))));
     return () => writes;
 }
 
