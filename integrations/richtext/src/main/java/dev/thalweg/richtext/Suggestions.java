@@ -44,7 +44,7 @@ public final class Suggestions {
     }
 
     /**
-     * Makes suggestions part of the base, as one edit. If somebody else has decided on one of them concurrently, the
+     * Makes suggestions part of the base, as one edit. If another user has decided on one of them concurrently, the
      * service rejects that edit where it could otherwise lose text.
      *
      * @param ids those that are not pending are skipped
