@@ -3,7 +3,7 @@ import { cursorCharLeft, cursorCharRight, cursorLineEnd, defaultKeymap, deleteCh
 import { Compartment, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { canRedo, canUndo, collaboration, redo, setInitialContent, undo } from "thalweg/codemirror";
-import { connect, countWrites, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countWrites, countWritesWithoutRepairs, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 
 /* With CodeMirror's own history, as in its basic setup. */
 async function edit(options, extensions = [], doc = undefined) {
@@ -137,7 +137,7 @@ const examples = {
 
 async function randomEdits({ texts, exchange, settle }, random) {
     const views = await Promise.all(texts.map((text) => edit({ text })));
-    const writes = texts.map(countWrites);
+    const writes = texts.map(countWritesWithoutRepairs);
     const receive = async (deliver) => {
         const before = writes.map((count) => count());
         await deliver();

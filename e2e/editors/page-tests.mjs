@@ -65,12 +65,19 @@ export function insertBefore(text, word, insert) {
 }
 
 /** Returns a function that returns how many changes this replica has made since. */
-export function countWrites(text) {
+export function countWrites(text, isIgnored = () => false) {
     let writes = 0;
-    // A string itself removes the copy of an undo if another user has deleted that text first. Bindings always name an origin.
-    const isRepair = ({ origin, edits }) => !origin && edits.every((edit) => "delete" in edit || "retain" in edit && !edit.attributes);
-    text.collaborative().on("changed", (event) => (writes += Number(event.local && !isRepair(event))));
+    text.collaborative().on("changed", (event) => (writes += Number(event.local && !isIgnored(event))));
     return () => writes;
+}
+
+/**
+ * The same for concurrent undo. A SharedString itself removes the copy of an undo if another user has deleted that text
+ * first. That deletion has no origin, whereas the edits of bindings have one.
+ */
+export function countWritesWithoutRepairs(text) {
+    return countWrites(text, ({ origin, edits }) => "getIntervalCollection" in text && !origin
+        && edits.every((edit) => "delete" in edit || "retain" in edit && !edit.attributes));
 }
 
 /** Returns a seeded generator of integers below a limit. */

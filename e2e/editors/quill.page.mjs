@@ -9,7 +9,7 @@ import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/quill";
 import { baseOf } from "thalweg/suggestions";
 import * as tiptap from "thalweg/tiptap";
-import { connect, countWrites, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countWritesWithoutRepairs, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 import * as released from "./target/a47e5cbc/quill/index.js";
 import * as released58de32c2 from "./target/58de32c2-editors/quill.js";
 import releasedText from "../released/data/a47e5cbc/editors/quill.json" with { type: "json" };
@@ -346,7 +346,7 @@ function randomCommand(quill, text, random) {
 async function randomEdits({ texts, exchange, settle }, random) {
     const editors = texts.map((text) => edit({ text }));
     const reader = new Quill(document.body.appendChild(document.createElement("div")));
-    const writes = texts.map(countWrites);
+    const writes = texts.map(countWritesWithoutRepairs);
     const letters = (string) => string.replace(/[^a-z😀]/gu, "");
     const check = (i, when) => {
         collaboration(reader, { text: texts[i], onRemoved() {} }).destroy();
