@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -370,10 +371,14 @@ class ErasureTest {
                         get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
                     }
                 }
+                // An editor who is still reconnecting after the last erasure would be offline since before this one.
+                editors.forEach(editor -> get(editor.synced()));
                 int last = head(plan);
                 int wanted = oldest + random.nextInt(last - oldest + 1);
                 List<String> states = IntStream.rangeClosed(wanted, last).mapToObj(at -> shownAt(plan, at)).toList();
-                oldest = get(plan.backend.eraseHistory("plan", wanted)).oldest();
+                CompletableFuture<ErasureResult> erasure = plan.backend.eraseHistory("plan", wanted);
+                editors.forEach(editor -> editor.edit(dossier -> dossier.text().insertText(0, "meanwhile")));
+                oldest = get(erasure).oldest();
                 for (int point = oldest; point <= last; point++) {
                     assertThat(shownAt(plan, point)).as("seed %d, point %d", seed, point)
                             .isEqualTo(states.get(point - wanted));
