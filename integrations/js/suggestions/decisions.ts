@@ -22,9 +22,14 @@ export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, acce
         const marks = marksOf(attributes).filter(({ tag }) => ids.has(tag.id));
         return { length: insert.length, marks, named: [...new Set(marks.map(({ tag }) => tag.id))] };
     });
+    const decided = new Map<string, { id: string; length: number }>();
+    for (const { length, named } of spans) {
+        named.forEach((id) => decided.set(id, { id, length: length + (decided.get(id)?.length ?? 0) }));
+    }
     const steps: Edit[][] = [];
     for (let i = 0; spans.some(({ named }) => i < named.length); i++) {
-        steps.push(spans.map(({ length, named }) => ({ retain: length, ...(i < named.length && { attributes: { [DECIDED]: named[i]! } }) })));
+        steps.push(spans.map(({ length, named }) =>
+            ({ retain: length, ...(i < named.length && { attributes: { [DECIDED]: decided.get(named[i]!)! } }) })));
     }
     steps.push(spans.map(({ length, marks }) => {
         if (marks.some(({ kind }) => kind === (accept ? "deletion" : "insertion"))) {

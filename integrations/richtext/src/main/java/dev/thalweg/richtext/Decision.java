@@ -4,13 +4,14 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringEdit;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +28,23 @@ enum Decision {
         List<StringEdit> operation = new ArrayList<>();
         List<StringEdit> results = new ArrayList<>();
         Set<String> pending = new HashSet<>();
+        List<TextEdit> contents = text.collaborative().contents();
+        Map<String, Integer> lengths = new HashMap<>();
+        for (TextEdit edit : contents) {
+            TextEdit.Insert piece = (TextEdit.Insert) edit;
+            tagIds(piece.attributes(), ids).forEach(id -> lengths.merge(id, piece.text().length(), Integer::sum));
+        }
         int end = 0;
-        for (TextEdit edit : text.collaborative().contents()) {
+        for (TextEdit edit : contents) {
             TextEdit.Insert piece = (TextEdit.Insert) edit;
             JsonObject stored = piece.attributes();
             int start = end;
             end += piece.text().length();
             Set<String> decided = tagIds(stored, ids);
             for (String id : decided) {
-                // The service rejects this if a concurrent decision has removed the tag.
-                operation.add(
-                        new StringEdit.Annotate(start, end, JsonObject.of(SuggestionKeys.DECIDED, JsonValue.of(id))));
+                // The service rejects this if a concurrent decision has removed the tag or a character.
+                operation.add(new StringEdit.Annotate(start, end,
+                        JsonObject.of(SuggestionKeys.DECIDED, SuggestionKeys.decided(id, lengths.getOrDefault(id, 0)))));
             }
             if (!decided.isEmpty()) {
                 PendingSuggestions.of(stored).stream().map(Tagged::id).filter(ids::contains).forEach(pending::add);

@@ -77,7 +77,7 @@ class SuggestionChecksTest {
         /* Otto has suggested to replace the character 2 by the character 3. */
         void decide(boolean accept) {
             int stays = accept ? 3 : 2;
-            body.annotateRange(2, 4, JsonObject.of("$decided", JsonValue.of("o1")));
+            body.annotateRange(2, 4, JsonObject.of("$decided", SuggestionKeys.decided("o1", 2)));
             body.annotateRange(stays, stays + 1,
                     JsonObject.of("$decided", NONE, accept ? "$insertion" : "$deletion:otto", NONE));
             body.removeText(5 - stays, 6 - stays);
@@ -215,7 +215,7 @@ class SuggestionChecksTest {
                 lease -> lease.format(3, OWN, NONE, color("blue")),
                 lease -> lease.card().insertText(0, "spare ", inserted(OWN)),
                 lease -> lease.body().removeText(8, 9), lease -> {
-                    lease.body().annotateRange(7, 9, JsonObject.of("$decided", JsonValue.of("r1")));
+                    lease.body().annotateRange(7, 9, JsonObject.of("$decided", SuggestionKeys.decided("r1", 2)));
                     lease.body().removeText(7, 9);
                 });
         for (Consumer<Lease> edit : edits) {
@@ -268,7 +268,8 @@ class SuggestionChecksTest {
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$deletion:rita", OWN.with("time", JsonValue.of(1e30)))),
                 new Forbidden(MALFORMED, lease -> lease.set(7, "$format:$insertion", OWN.with("after", OWN))),
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$format:bold", OWN.with("after", YES))),
-                new Forbidden("leaves the attribute", lease -> lease.set(7, "$decided", JsonValue.of("r1"))),
+                new Forbidden("leaves the attribute",
+                        lease -> lease.set(7, "$decided", SuggestionKeys.decided("r1", 1))),
                 new Forbidden("markerId", lease -> lease.body().insertMarker(0, 1,
                         inserted(OWN).with("markerId", JsonValue.of("m")))),
                 new Forbidden("obliteration", lease -> lease.body().obliterateRange(7, 8)),
@@ -424,9 +425,24 @@ class SuggestionChecksTest {
         start(true);
         ThalwegClient client = client("eve", Scopes.ALL);
         assertThat(race(client, open(client, "lease"), lease -> {
-            lease.set(2, "$decided", JsonValue.of("o1"));
+            lease.set(2, "$decided", SuggestionKeys.decided("o1", 1));
             lease.body().removeText(2, 3);
         }, lease -> lease.decide(false))).startsWith("suggestion-decided");
+        assertThat(storedText()).isEqualTo("abDefgH");
+    }
+
+    @Test
+    void anOfflineDecisionOnRemovedTextIsRejected() throws Exception {
+        start(true);
+        SharedDocument<Lease> eve = open("eve", Scopes.ALL);
+        eve.disconnect();
+        eve.edit(lease -> lease.decide(false));
+        assertThat(outcome(editor, lease -> {
+            lease.set(2, "$decided", SuggestionKeys.decided("o1", 1));
+            lease.body().removeText(2, 3);
+        })).isEmpty();
+        eve.connect();
+        assertThat(outcome(eve)).startsWith("suggestion-decided");
         assertThat(storedText()).isEqualTo("abDefgH");
     }
 

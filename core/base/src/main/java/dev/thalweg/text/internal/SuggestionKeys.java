@@ -19,7 +19,7 @@ public final class SuggestionKeys {
     public static final String DELETION = "$deletion:";
     /** The beginning of the key of a suggested change of an attribute. The name of that attribute follows. */
     public static final String FORMAT = "$format:";
-    /** The key that has the id of a suggestion while it is accepted or declined. */
+    /** The key that names a suggestion while it is accepted or declined. Its value comes from {@link #decided}. */
     public static final String DECIDED = "$decided";
 
     private SuggestionKeys() {}
@@ -51,7 +51,12 @@ public final class SuggestionKeys {
                         : tag;
     }
 
-    /** Returns the id of the suggestion to which a tag belongs. */
+    /** Returns the value of {@link #DECIDED} for a suggestion that has a number of characters. */
+    public static JsonObject decided(String id, int length) {
+        return JsonObject.of("id", JsonValue.of(id), "length", JsonValue.of(length));
+    }
+
+    /** Returns the id of the suggestion to which a tag or a value of {@link #DECIDED} belongs. */
     public static String id(JsonObject tag) {
         return tag.get("id") instanceof JsonString id ? id.value() : "";
     }
@@ -66,7 +71,7 @@ public final class SuggestionKeys {
         return orNull(tag.get("before"));
     }
 
-    /** Returns whether a character has a tag with an id. Only then may it get that id as {@link #DECIDED}. */
+    /** Returns whether a character has a tag with an id. Only then may {@link #DECIDED} name that id. */
     public static boolean hasTag(JsonObject attributes, String id) {
         for (int i = 0; i < attributes.size(); i++) {
             JsonObject tag = tag(attributes, attributes.name(i));

@@ -130,7 +130,8 @@ final class SuggestedEdits implements Inspector {
     private void written(JsonObject attributes, String key) {
         require(!key.equals(MARKER_ID), "a suggestion cannot have the attribute " + MARKER_ID);
         if (key.equals(DECIDED)) {
-            require(attributes.get(key) instanceof JsonString id && hasOwnTag(attributes, id.value()), FOREIGN);
+            require(attributes.get(key) instanceof JsonObject decided
+                    && hasOwnTag(attributes, SuggestionKeys.id(decided)), FOREIGN);
         } else if (SuggestionKeys.isReserved(key)) {
             // A format that is not pending could become so later, and then change the base.
             JsonObject tag = SuggestionKeys.pendingTag(attributes, key);

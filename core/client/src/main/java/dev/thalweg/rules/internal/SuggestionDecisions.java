@@ -7,13 +7,15 @@ import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SuggestionDecisions {
     private final List<Sequence> strings = new ArrayList<>(1);
+    /* For each value of the key, the number of characters that the batch has given it. */
+    private final Map<JsonObject, Integer> named = new HashMap<>();
+    /* The attributes that the batch has written together with the key, as the undo of a decision does. */
+    private final List<JsonObject> restored = new ArrayList<>(0);
     private boolean outdated;
 
     private SuggestionDecisions() {}
@@ -55,14 +61,25 @@ public final class SuggestionDecisions {
     }
 
     private void inspect(SequenceEdit edit, List<Run> runs) {
-        if (edit instanceof SequenceEdit.Annotate annotate
-                && annotate.values().get(SuggestionKeys.DECIDED) instanceof JsonString id) {
+        if (edit instanceof SequenceEdit.Insert insert && insert.properties().has(SuggestionKeys.DECIDED)) {
+            restored.add(insert.properties());
+        } else if (edit instanceof SequenceEdit.Annotate annotate
+                && annotate.values().get(SuggestionKeys.DECIDED) instanceof JsonObject decided) {
+            if (annotate.values().size() > 1) {
+                restored.add(annotate.values());
+            }
             for (Run run : runs) {
-                // The undo of a decision sets the tag and the id in one edit.
-                outdated |= run.removed()
-                        || !SuggestionKeys.hasTag(Properties.apply(run.properties(), annotate), id.value());
+                outdated |= run.removed() || !SuggestionKeys.hasTag(Properties.apply(run.properties(), annotate),
+                        SuggestionKeys.id(decided));
+                named.merge(decided, run.length(), Integer::sum);
             }
         }
+    }
+
+    /* A client that sends a decision again leaves out the characters that were removed meanwhile. */
+    private boolean isIncomplete(JsonObject decided, int characters) {
+        return decided.get("length") instanceof JsonNumber length && characters < length.value()
+                && restored.stream().noneMatch(written -> SuggestionKeys.hasTag(written, SuggestionKeys.id(decided)));
     }
 
     /**
@@ -72,6 +89,7 @@ public final class SuggestionDecisions {
      */
     public Decision conclude(Decision others) {
         strings.forEach(string -> string.inspector = null);
+        named.forEach((decided, characters) -> outdated |= isIncomplete(decided, characters));
         // This reason also explains why another check has rejected the batch.
         return outdated && (others instanceof Decision.Accept || others instanceof Decision.Reject)
                 ? new Decision.Reject(new Rejection("The suggestion was decided or changed in the meantime", null,
