@@ -329,6 +329,28 @@ class UndoDuringRestoreTest {
     }
 
     @Test
+    void theUndoOfThatSecondRestoreBringsBackNoTextOrRowAgain() {
+        edit(noor, UndoDuringRestoreTest::removeFromEach);
+        int removed = settle();
+        noor.disconnect();
+        noor.undo();
+        restore(point);
+        noorClient.restore(ID, removed).join();
+        noor.connect();
+        settle();
+        noor.undo();
+        assertThat(List.of(read(Recipe::steps), read(Recipe::rows))).containsExactly(TEXT, ROWS);
+    }
+
+    @Test
+    void anEmptyBlockIsTheSameAsTheRestoredOneWithText() {
+        edit(paul, recipe -> recipe.delete("Chop two onions"));
+        edit(noor, recipe -> recipe.delete("[]"));
+        undoOffline(recipe -> {}, recipe -> {});
+        assertThat(read(Recipe::steps)).isEqualTo(TEXT);
+    }
+
+    @Test
     void theUndoOfAnEditBeforeThePointStays() {
         List<Object> first = read(Recipe::all);
         edit(noor, UndoDuringRestoreTest::removeFromEach);

@@ -157,12 +157,31 @@ final class DoubledLines {
                     }
                 }
             }
+            ranges.forEach(this::supersedeRemoved);
             ranges.removeIf(range -> !range.hasBoth());
+        }
+
+        /* The undo of their removal would double the restored lines whose copies stay. */
+        private void supersedeRemoved(DoubledRange range) {
+            if (range.removed.length() > 0 && range.removed.length() <= MAX_LINES) {
+                for (int target : pair(range.own, range.removed)) {
+                    range.removed.supersede(target, target < 0 ? 0 : 1);
+                }
+            }
         }
 
         void apply(Revertible edits) {
             List<int[]> targets = new ArrayList<>();
-            ranges.forEach(range -> targets.add(pair(range)));
+            for (DoubledRange range : ranges) {
+                int[] found = pair(range.own, range.restored);
+                targets.add(found);
+                for (int i = 0; i < found.length; i++) {
+                    Line line = line(range.own, i);
+                    if (line != null && found[i] >= 0) {
+                        counterparts.put(line, linesOf(range.restored, found[i]).open(range.restored.index(found[i])));
+                    }
+                }
+            }
             counterparts.forEach((line, counterpart) -> {
                 line.replacement = counterpart;
                 for (Line crossing : toRepeat(line, true)) {
@@ -178,34 +197,30 @@ final class DoubledLines {
             }
         }
 
-        private int[] pair(DoubledRange range) {
+        private int[] pair(DoubledRange.Span own, DoubledRange.Span others) {
             Map<Map<Line, JsonValue>, ArrayDeque<Integer>> byValues = new HashMap<>();
-            for (int i = 0; i < range.restored.length(); i++) {
-                byValues.computeIfAbsent(comparable(line(range.restored, i)), absent -> new ArrayDeque<>()).add(i);
+            for (int i = 0; i < others.length(); i++) {
+                byValues.computeIfAbsent(comparable(line(others, i)), absent -> new ArrayDeque<>()).add(i);
             }
-            int[] targets = new int[range.own.length()];
+            int[] targets = new int[own.length()];
             Arrays.fill(targets, DoubledRange.SINGLE);
-            boolean[] taken = new boolean[range.restored.length()];
+            boolean[] taken = new boolean[others.length()];
             for (int i = 0; i < targets.length; i++) {
-                ArrayDeque<Integer> equal = byValues.get(comparable(line(range.own, i)));
+                ArrayDeque<Integer> equal = byValues.get(comparable(line(own, i)));
                 if (equal != null && !equal.isEmpty()) {
                     targets[i] = equal.removeFirst();
                     taken[targets[i]] = true;
                 }
             }
             for (int i = 0, from = 0; i < targets.length; i++) {
-                Line line = line(range.own, i);
+                Line line = line(own, i);
                 // An edit must not reach a line that is only similar.
                 if (targets[i] < 0 && line != null && line.position() >= 0 && toRepeat(line, false).isEmpty()) {
-                    targets[i] = similar(comparable(line), range.restored, from, taken);
+                    targets[i] = similar(comparable(line), others, from, taken);
                 }
                 if (targets[i] >= 0) {
                     taken[targets[i]] = true;
                     from = targets[i] + 1;
-                    if (line != null) {
-                        counterparts.put(line,
-                                linesOf(range.restored, targets[i]).open(range.restored.index(targets[i])));
-                    }
                 }
             }
             return targets;

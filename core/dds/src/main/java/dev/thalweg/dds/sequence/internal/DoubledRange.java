@@ -49,6 +49,15 @@ public final class DoubledRange {
             length += run.length;
         }
 
+        /** Keeps each undo of this client from bringing back a removed unit, because a copy has taken its place. */
+        public void supersede(int offset, int count) {
+            for (int next = offset; next < offset + count;) {
+                Run run = isolate(next, offset + count - next);
+                run.superseded = true;
+                next += run.length;
+            }
+        }
+
         /* Returns the run that begins with a unit and has at most a length, splitting one if necessary. */
         private Run isolate(int offset, int most) {
             Run run = run(offset);
@@ -67,6 +76,8 @@ public final class DoubledRange {
     public final Span own = new Span();
     /** The shown units of the restore. */
     public final Span restored = new Span();
+    /** The units of the restore that have been removed since, for example by another restore. */
+    public final Span removed = new Span();
     final Reinsertions.Doubled doubled;
     /** What was inserted directly before and behind the copies since, by the offset among these. */
     final Map<Integer, List<Run>> before = new HashMap<>();
@@ -119,6 +130,8 @@ public final class DoubledRange {
                 found.add(run);
                 copy = null;
                 inserted = new ArrayList<>();
+            } else if (doubled.restored().tagOf(run) != null && doubled.own().tagOf(run) == null) {
+                removed.add(run);
             } else if (run.shown > 0 && (run.pending() || run.insertion.sender == sequence.self
                     || copy != null && run.insertion.reference >= copy.insertion.sequenceNumber)) {
                 inserted.add(run);
@@ -165,8 +178,11 @@ public final class DoubledRange {
 
     /** Does what {@link #merge} does, for text and markers. */
     public void mergeText(Tracked.Editor editor) {
+        if (shown && removed.length > 0) {
+            new TextPairs(this, removed).supersede();
+        }
         if (hasBoth()) {
-            merge(new TextPairs(this).find(), editor);
+            merge(new TextPairs(this, restored).find(), editor);
         }
     }
 

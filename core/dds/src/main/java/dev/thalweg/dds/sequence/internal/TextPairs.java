@@ -21,24 +21,30 @@ final class TextPairs {
     private record Line(int from, int start, int end, int to) {}
 
     private final DoubledRange range;
+    private final DoubledRange.Span span;
     private final String own;
     private final String restored;
     private final int[] targets;
     /* The restored offsets that have a copy, or no unit. */
     private final boolean[] taken;
+    /* The restored offsets that have a copy, or lie in a block that has one. */
+    private final boolean[] covered;
     /* The gaps of the copies in which something was inserted, or behind a unit that was changed. */
     private final boolean[] edited;
     private int cursor;
 
-    TextPairs(DoubledRange range) {
+    /** @param span the units of the restore */
+    TextPairs(DoubledRange range, DoubledRange.Span span) {
         this.range = range;
+        this.span = span;
         own = text(range.own);
-        restored = text(range.restored);
+        restored = text(span);
+        covered = new boolean[restored.length()];
         targets = new int[own.length()];
         Arrays.fill(targets, DoubledRange.SINGLE);
         taken = new boolean[restored.length()];
         Arrays.fill(taken, true);
-        range.restored.runs.forEach((offset, run) -> Arrays.fill(taken, offset, offset + run.length, false));
+        span.runs.forEach((offset, run) -> Arrays.fill(taken, offset, offset + run.length, false));
         edited = new boolean[own.length() + 1];
         range.before.forEach((offset, runs) -> edited[offset] |= !runs.isEmpty());
         range.behind.forEach((offset, runs) -> edited[offset] |= !runs.isEmpty());
@@ -71,12 +77,13 @@ final class TextPairs {
             from = line.to;
         }
         // Edits must not reach another block that only looks the same, but an unedited copy is just removed.
-        for (int pass = 0; pass < 4; pass++) {
+        // An empty block resembles all others, so it gets what is left.
+        for (int pass = 0; pass < 5; pass++) {
             cursor = 0;
             List<Line> unpaired = new ArrayList<>();
             for (Line line : lines) {
-                boolean strict = pass < 2 || isEdited(line);
-                if (!(pass % 2 == 0 ? pairEqual(line, strict) : pairSimilar(line, strict))) {
+                boolean strict = pass < 2 || pass == 4 || isEdited(line);
+                if (!(pass == 0 || pass == 2 ? pairEqual(line, strict) : pairSimilar(line, strict, pass == 4))) {
                     unpaired.add(line);
                 }
             }
@@ -87,6 +94,17 @@ final class TextPairs {
             delimiters.forEach(line -> pairEqual(line, false));
         }
         return targets;
+    }
+
+    /** Supersedes the restored units that have a copy. */
+    void supersede() {
+        find();
+        for (int from = 0, to = 1; to <= covered.length; to++) {
+            if (to == covered.length || covered[to] != covered[from]) {
+                span.supersede(from, covered[from] ? to - from : 0);
+                from = to;
+            }
+        }
     }
 
     /* A line begins with a marker or behind a line feed. */
@@ -138,7 +156,7 @@ final class TextPairs {
             return true;
         }
         JsonObject one = Objects.requireNonNull(range.doubled.own().tagOf(range.own.run(line.from))).before();
-        JsonObject other = Objects.requireNonNull(range.doubled.restored().tagOf(range.restored.run(at))).before();
+        JsonObject other = Objects.requireNonNull(range.doubled.restored().tagOf(span.run(at))).before();
         for (int i = 0; i < one.size(); i++) {
             if (other.has(one.name(i)) && !one.value(i).equals(other.get(one.name(i)))) {
                 return false;
@@ -147,14 +165,14 @@ final class TextPairs {
         return true;
     }
 
-    private boolean pairSimilar(Line line, boolean strict) {
+    private boolean pairSimilar(Line line, boolean strict, boolean empty) {
         Line best = null;
         int most = -1;
         for (int at = cursor, count = 0; at < taken.length && count < CANDIDATES; at++) {
             if (!taken[at]) {
                 Line other = line(restored, at, freeUntil(at, line(restored, at, taken.length).to));
                 int common = !strict || agree(line, at) ? compare(line, other, false) : -1;
-                if (common > most && isSimilar(line, other, common)) {
+                if (common > most && isSimilar(line, other, common, empty)) {
                     best = other;
                     most = common;
                 }
@@ -170,6 +188,7 @@ final class TextPairs {
         compare(line, best, true);
         if (line.start > line.from && best.start > best.from) {
             pair(line.from, best.from);
+            Arrays.fill(covered, best.from, best.to, true);
         }
         if (line.to > line.end && best.to > best.end) {
             pair(line.end, best.end);
@@ -178,8 +197,8 @@ final class TextPairs {
         return true;
     }
 
-    private static boolean isSimilar(Line line, Line other, int common) {
-        if (other.start == other.end) {
+    private static boolean isSimilar(Line line, Line other, int common, boolean empty) {
+        if (other.start == other.end || empty && line.start == line.end) {
             return line.start - line.from == other.start - other.from && line.to - line.end == other.to - other.end;
         }
         return common > 0
@@ -220,5 +239,6 @@ final class TextPairs {
     private void pair(int offset, int target) {
         targets[offset] = target;
         taken[target] = true;
+        covered[target] = true;
     }
 }

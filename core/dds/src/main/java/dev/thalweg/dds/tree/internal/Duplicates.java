@@ -39,6 +39,9 @@ final class Duplicates {
     /* The nodes that other clients have put somewhere while this one had something to undo. */
     private final Set<Node> arrived = new LinkedHashSet<>();
     private int survivors;
+    /* The commit of the latest restore, and the last sequence number that this restore has seen. */
+    private @Nullable Commit restored;
+    private int seen;
 
     Duplicates(Timeline timeline, Retention retention) {
         this.timeline = timeline;
@@ -55,10 +58,15 @@ final class Duplicates {
 
     /** Forgets the nodes that have been freed. The forest must show the whole trunk. */
     void sweep() {
+        restored = wasCancelled() ? restored : null;
         if (retention.retained.isEmpty() || arrived.size() > 2 * survivors + MIN_GARBAGE) {
             arrived.removeIf(node -> retention.retained.isEmpty() || !node.exists());
             survivors = arrived.size();
         }
+    }
+
+    private boolean wasCancelled() {
+        return restored != null && restored.droppedAt != Commit.NEVER;
     }
 
     /** Returns those of some nodes in the document that contain an identifier which it also has elsewhere. */
@@ -85,8 +93,11 @@ final class Duplicates {
      */
     @Nullable
     Listener<Editor> repair(Commit restore) {
+        // A commit that a change of the schema has cancelled is sent again with a later reference, but the same content.
+        seen = wasCancelled() ? seen : restore.reference;
+        restored = restore;
         List<Commit> concurrent = new ArrayList<>();
-        for (int i = timeline.after(restore.reference); i < timeline.end(); i++) {
+        for (int i = timeline.after(seen); i < timeline.end(); i++) {
             if (timeline.get(i).local) {
                 concurrent.add(timeline.get(i));
             }
@@ -166,9 +177,9 @@ final class Duplicates {
     }
 
     /* Resolves each element by itself, and moves those that stay to the restored object. */
-    private void moveElements(Editor editor, Node node, Node restored, Map<String, Copy> copies) {
+    private void moveElements(Editor editor, Node node, Node other, Map<String, Copy> copies) {
         for (Node field : node.children()) {
-            Node target = Objects.requireNonNull(restored.child(Objects.requireNonNull(field.key())));
+            Node target = Objects.requireNonNull(other.child(Objects.requireNonNull(field.key())));
             List<Node> elements = hasIdentifiedElements(field) ? field.children() : List.of();
             Map<Node, Integer> indexes = new HashMap<>();
             elements.forEach(element -> indexes.put(element, element.index()));
