@@ -141,6 +141,8 @@ class SpringReleasesIT {
         approver.edit(page -> page.set("status", "WITHDRAWN"));
         deploy(2, other);
         get(approver.synced());
+        // A commenter cannot add the part, and the editors who tried have left.
+        get(visit("ada", DISCUSSED, 2));
         until(() -> commenter.canEdit("comments"));
         commenter.edit(page -> page.comments().set("why", YES));
         get(commenter.synced());
