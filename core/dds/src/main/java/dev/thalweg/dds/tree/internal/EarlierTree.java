@@ -22,24 +22,17 @@ final class EarlierTree implements EarlierView {
     @Override
     public void findErased(Erased found) {
         kernel.showTrunk();
+        Removals removals = new Removals(kernel, timeline);
         List<Node> open = new ArrayList<>();
         for (int i = timeline.after(sequenceNumber - 1); i < timeline.end(); i++) {
             Commit commit = timeline.get(i);
-            open.addAll(new Removals(kernel, timeline).movedIntoPendingRemoval(commit));
+            open.addAll(removals.movedIntoPendingRemoval(commit));
             for (Name name : commit.revision.names()) {
                 if (name.tree != null) {
                     open.add(name.tree);
                 }
             }
-            for (Change change : commit.changes) {
-                for (Step step : change.steps) {
-                    // It was moved into a node that had been removed before.
-                    if (step.node != null && step.target != null && !timeline.forest.inDocument(step.node)
-                            && step.node.climb(null, false) != null) {
-                        open.add(step.node);
-                    }
-                }
-            }
+            open.addAll(removals.movedIntoRemoved(commit));
         }
         while (!open.isEmpty()) {
             Node node = open.remove(open.size() - 1);

@@ -36,6 +36,7 @@ final class Removals implements DeletingKernel {
         }
         Commit commit = timeline.get(timeline.end() - 1);
         boolean removes = false;
+        List<Node> placed = new ArrayList<>(0);
         for (Change change : commit.changes) {
             for (Step step : change.steps) {
                 boolean inner = step.node != null && step.node.value() == null;
@@ -43,12 +44,17 @@ final class Removals implements DeletingKernel {
                     // An earlier operation of the same message may have removed the target.
                     return true;
                 }
+                if (inner && step.target != null) {
+                    placed.add(step.node);
+                }
                 // Setting a field removes its previous content.
                 removes |= step.kind == Step.SET && step.target instanceof Slot slot && !hasOnlyLeaves(slot)
                         || inner && (step.kind == Step.DETACH || step.removedAs != null);
             }
         }
-        return removes && removesWrittenNode(commit) || hasWrittenNode(movedIntoPendingRemoval(commit));
+        // The forest shows the view of the commit's author, in which the target may still exist.
+        return removes && removesWrittenNode(commit) || hasWrittenNode(movedIntoPendingRemoval(commit))
+                || hasWrittenNode(placed) && !movedIntoRemoved(commit).isEmpty();
     }
 
     /** Returns the nodes that a commit of the trunk has put below a node that a pending commit removes. */
@@ -59,6 +65,21 @@ final class Removals implements DeletingKernel {
                 Node node = step.node;
                 if (step.kind == Step.PLACE && node != null && node.value() == null && isBelowPendingRemoval(node)) {
                     moved.add(node);
+                }
+            }
+        }
+        return moved;
+    }
+
+    /** Returns the nodes that a commit of the trunk has put into a node that the trunk does not show. */
+    List<Node> movedIntoRemoved(Commit commit) {
+        kernel.showTrunk();
+        List<Node> moved = new ArrayList<>(0);
+        for (Change change : commit.changes) {
+            for (Step step : change.steps) {
+                if (step.node != null && step.target != null && !timeline.forest.inDocument(step.node)
+                        && step.node.climb(null, false) != null) {
+                    moved.add(step.node);
                 }
             }
         }
@@ -147,10 +168,10 @@ final class Removals implements DeletingKernel {
             BiConsumer<ChannelOperation, BooleanSupplier> found) {
         Set<Revision> removing = new HashSet<>();
         List<Node> moved = new ArrayList<>(0);
-        Set<Revision> earlier = new HashSet<>();
         for (int i = timeline.after(sequenceNumber - 1); i < timeline.end(); i++) {
             removing.add(timeline.get(i).revision);
             moved.addAll(movedIntoPendingRemoval(timeline.get(i)));
+            moved.addAll(movedIntoRemoved(timeline.get(i)));
         }
         for (ChannelOperation operation : pending) {
             // The receiver may have made the forest show another view.
@@ -162,8 +183,8 @@ final class Removals implements DeletingKernel {
                     Node node = step.node;
                     Node top = target == null || node == null || target.node != node ? null
                             : target.owner.climb(null, false);
-                    if (node != null && top != null && top.name != null && (removing.contains(top.name.revision)
-                            || earlier.contains(top.name.revision) && isInside(node, moved))) {
+                    if (node != null && top != null && top.name != null
+                            && (removing.contains(top.name.revision) || isInside(node, moved))) {
                         lost.add(node);
                     }
                 }
@@ -171,7 +192,6 @@ final class Removals implements DeletingKernel {
             if (!lost.isEmpty()) {
                 found.accept(operation, () -> isAnyMissing(lost));
             }
-            earlier.add(TreeKernel.commitOf(operation).revision);
         }
     }
 
