@@ -57,6 +57,8 @@ public final class Restorer {
     private final Outcome<JsonObject> outcome;
     private final List<BooleanSupplier> cancellations = new ArrayList<>();
     private boolean cancelled;
+    /* Whether the latest edit was stored. It is still pending then if a change of a schema has overtaken it. */
+    private boolean stored;
     private @Nullable List<String> omitted;
     private int sequenceNumber;
     private boolean started;
@@ -90,10 +92,11 @@ public final class Restorer {
         ContainerServices announced = services
                 .withClient(RestoreClient.of(services.client(), request.earlier().sequenceNumber()));
         Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
-                container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now())));
+                container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now(),
+                        () -> run(services, request, end - timers.now(), errors, outcome))));
     }
 
-    private void start(double limitMillis) {
+    private void start(double limitMillis, Runnable again) {
         Subscription limit = timers.schedule(Math.max(0, limitMillis), () -> fail(Failure.temporary(503, omitted == null
                 ? "The restore could not begin in time; repeat it"
                 : "The restore was not stored in time. It may still take effect; look at the history")));
@@ -108,9 +111,10 @@ public final class Restorer {
             } else if (event instanceof ContainerEvent.Sequenced sequenced && sequenced.local()
                     && sequenced.message().type() == MessageType.OP) {
                 sequenceNumber = sequenced.message().sequenceNumber();
+                stored = true;
                 cancelled = cancellations.stream().anyMatch(BooleanSupplier::getAsBoolean);
             } else if (event instanceof ContainerEvent.Sequenced && container.dirty() && turn.isLost()) {
-                fail(Failure.temporary(503, "The restore was not stored, and another one has begun; repeat it"));
+                lost(again);
             } else if (event instanceof ContainerEvent.ConnectionChanged || event instanceof ContainerEvent.Saved
                     || event instanceof ContainerEvent.QuorumChanged) {
                 if (event instanceof ContainerEvent.ConnectionChanged changed
@@ -122,6 +126,16 @@ public final class Restorer {
             }
         });
         timers.schedule(0, this::advance);
+    }
+
+    private void lost(Runnable again) {
+        if (turn.hasOthers()) {
+            fail(Failure.temporary(503, "The restore was not stored, and another one has begun; repeat it"));
+        } else if (!done && !stored) {
+            done = true;
+            container.dispose();
+            again.run();
+        }
     }
 
     private void advance() {
@@ -184,6 +198,7 @@ public final class Restorer {
     private void edit() {
         sequenceNumber = container.sequenceNumber();
         turn.sending();
+        stored = false;
         cancelled = false;
         cancellations.clear();
         try {

@@ -2,8 +2,6 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Quorum;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Turn {
     private final Container container;
-    /* The connections on which the edit has been sent. */
-    private final Set<String> own = new HashSet<>();
+    /* The connection on which the edit has been sent. */
     private @Nullable String latest;
 
     Turn(Container container) {
@@ -36,16 +33,19 @@ final class Turn {
     /** Notes that the edit is sent on the current connection. */
     void sending() {
         latest = container.clientId();
-        own.add(String.valueOf(latest));
     }
 
     /**
-     * Returns whether the connection of the edit has left, so that another restore gets its turn. If the edit was not
-     * stored until then, it is out of date and must not be sent again. Ask after each message.
+     * Returns whether the connection of the edit has left. If the edit was not stored until then, it must not be sent
+     * again: other clients would take it for one that has seen their edits since. Ask after each message.
      */
     boolean isLost() {
-        return latest != null && container.quorum().member(latest) == null
-                && container.quorum().members().entrySet().stream().anyMatch(member -> restores(member.getValue())
-                        && !own.contains(member.getKey()) && !member.getKey().equals(container.clientId()));
+        return latest != null && container.quorum().member(latest) == null;
+    }
+
+    /** Returns whether another restore has joined. */
+    boolean hasOthers() {
+        return container.quorum().members().entrySet().stream()
+                .anyMatch(member -> restores(member.getValue()) && !member.getKey().equals(container.clientId()));
     }
 }

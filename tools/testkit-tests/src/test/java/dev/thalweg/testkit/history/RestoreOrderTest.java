@@ -15,6 +15,7 @@ import dev.thalweg.testkit.history.Restored.Running;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Restores take effect one after the other, or fail with a code that says what has happened. */
@@ -55,7 +56,8 @@ class RestoreOrderTest {
     /* Returns a restore whose edit is on its way, and stays there. */
     private Running held() {
         List<Running> restore = new ArrayList<>();
-        restore.add(document.begin(point, true, () -> restore.getFirst().link.pauseUp(true)));
+        AtomicBoolean first = new AtomicBoolean(true);
+        restore.add(document.begin(point, true, () -> restore.getFirst().link.pauseUp(first.getAndSet(false))));
         document.point();
         return restore.getFirst();
     }
@@ -80,10 +82,11 @@ class RestoreOrderTest {
     }
 
     @Test
-    void anEditWhoseConnectionIsLostIsSentAgain() {
+    void anEditWhoseConnectionIsLostIsMadeAgain() {
         spoil();
         Running first = held();
         first.link.cut();
+        text.insertText(0, "late ");
         document.point();
         first.link.pauseUp(false);
         first.link.restore();
