@@ -280,7 +280,7 @@ final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
         if (operation instanceof PendingOp.Edit edit) {
             pending--;
             if (object != null && quarantine == null) {
-                PositionalKernel kernel = container.store == null ? null : ChannelDriver.positional(object);
+                PositionalKernel kernel = ChannelDriver.positional(object);
                 if (kernel != null) {
                     kernel.keepHiddenEdits();
                 }
@@ -482,7 +482,8 @@ final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
 
     private void resubmit(SharedObject<?, ?> structure, PendingOp.Edit edit) {
         try {
-            structure.driver().resubmit(edit.operation());
+            ChannelDriver.restores(structure).undoing(edit.undoes(),
+                    () -> structure.driver().resubmit(edit.operation()));
             String refusal = repeating == null ? null : repeating.takeRefusal(edit.operation());
             if (refusal != null) {
                 container.submissions.refuse(UnsentEdit.of(edit, refusal));

@@ -44,6 +44,11 @@ final class IncomingRestores {
         due.forEach(this::run);
     }
 
+    /** Returns whether a repair waits for {@link #caughtUp}. */
+    boolean isWaiting() {
+        return !waiting.isEmpty();
+    }
+
     private void run(Runnable task) {
         if (container.connectionState() != ConnectionState.CONNECTED || !container.writable()) {
             waiting.add(task);

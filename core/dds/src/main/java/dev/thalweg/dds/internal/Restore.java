@@ -24,6 +24,8 @@ public final class Restore {
     public final Author author;
     /** The id of that client. */
     public final String clientId;
+    /** Whether it only stands for an edit that may be an undo; see {@link Restores#doubling}. */
+    public boolean assumed;
     /** The edits after this one and up to {@link #to} are those that it has reverted. */
     final int from;
     /** The last sequence number that it has seen. */

@@ -4,6 +4,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,23 @@ public final class Restores {
     public @Nullable Restore by(String clientId) {
         Restore latest = latest();
         return latest != null && latest.clientId.equals(clientId) ? latest : null;
+    }
+
+    /**
+     * Returns what the present operation of another client may have brought back a second time: its restore, or else
+     * one that stands for the undo of a restore by another tab, while this client's undo of it is pending; or null.
+     */
+    public @Nullable Restore doubling(OperationContext context) {
+        Restore found = by(context.clientId());
+        for (int i = 0; found == null && i < all.size(); i++) {
+            Restore each = all.get(i);
+            if (each.undone() && Objects.requireNonNull(each.latest).isPending()
+                    && each.author.isSameUser(context.clientId())) {
+                found = new Restore(each.author, context, each.sequenceNumber - 1);
+                found.assumed = true;
+            }
+        }
+        return found;
     }
 
     /** Returns whether the state at a sequence number has the effect of an edit, which restores may have reverted. */

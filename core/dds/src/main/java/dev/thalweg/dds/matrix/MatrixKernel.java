@@ -204,7 +204,7 @@ final class MatrixKernel
         Axis axis = operation.axis;
         Write write = operation.write;
         Undoable undoable = operation.revertible == null ? null : operation.revertible.undoable();
-        Restore restore = own || matrix == null ? null : ChannelDriver.restores(matrix).by(clientId);
+        Restore restore = own || matrix == null ? null : ChannelDriver.restores(matrix).doubling(context);
         if (own && undoable != null) {
             undoable.sequenced(context.sequenceNumber());
         } else if (!own && matrix != null) {

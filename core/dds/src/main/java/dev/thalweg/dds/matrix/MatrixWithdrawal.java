@@ -48,6 +48,9 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
     @Override
     protected @Nullable MatrixOperation again(MatrixOperation operation) {
         Write write = operation.write;
+        if (undoWithdrawn(operation.stamps)) {
+            return null;
+        }
         if (write == null) {
             if (operation.axis != null && operation.stamps.size() == 1
                     && !correctUndo(operation.axis.sequence, operation.stamps.get(0))) {
@@ -85,6 +88,7 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
     protected void discard(MatrixOperation operation) {
         Axis axis = operation.axis;
         if (axis != null) {
+            discarding(operation.stamps);
             operation.stamps.forEach(stamp -> before.put(stamp, axis.sequence.pendingBefore(stamp)));
         }
         for (SequenceEdit edit : operation.edits) {

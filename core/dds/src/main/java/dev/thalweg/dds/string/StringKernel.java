@@ -227,7 +227,7 @@ final class StringKernel
 
     private void received(OperationContext context) {
         SharedString owner = string;
-        Restore restore = owner == null ? null : ChannelDriver.restores(owner).by(context.clientId());
+        Restore restore = owner == null ? null : ChannelDriver.restores(owner).doubling(context);
         boolean doubled = restore != null && sequence.reinsertions.received(restore, context.sequenceNumber());
         if (owner != null && (doubled || sequence.superseded.isWaiting()) && !merging) {
             merging = true;
@@ -314,6 +314,7 @@ final class StringKernel
                         undos.get(i).skip(lost);
                     }
                 }
+                discarding(operation.stamps);
                 super.discard(operation);
             }
 
@@ -326,7 +327,7 @@ final class StringKernel
                         return null;
                     }
                 }
-                if (operation.reverts != null && operation.reverts.rolledBack) {
+                if (operation.reverts != null && operation.reverts.rolledBack || undoWithdrawn(operation.stamps)) {
                     return null;
                 }
                 operation.stamps.forEach(stamp -> correctUndo(sequence, stamp));

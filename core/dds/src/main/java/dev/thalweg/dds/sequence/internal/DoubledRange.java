@@ -20,6 +20,8 @@ public final class DoubledRange {
     public static final int SINGLE = -1;
     /** The target of a copy that belongs to a change which the restore has reverted. It is removed. */
     static final int REVERTED = -2;
+    /* The number of runs that are searched for the restored units if the gap has none. */
+    private static final int NEARBY = 64;
 
     /** Some runs in their order, whose units are numbered from 0. */
     public final class Span {
@@ -87,6 +89,8 @@ public final class DoubledRange {
      * beyond that. The restored units then have an unused offset in its place.
      */
     boolean shifted;
+    /** Whether the restored units may have another origin, so that similar text does not count as the same. */
+    boolean uncertain;
     private final Sequence sequence;
     private boolean shown;
 
@@ -104,6 +108,12 @@ public final class DoubledRange {
         List<Run> left = beyond(RunTree.adjacent(start, false), text, TextPairs.MARKER, false);
         List<Run> right = beyond(end, text, '\n', true);
         shifted = !left.isEmpty() || !right.isEmpty();
+        uncertain = doubled.assumed();
+        if (found.isEmpty() && !shifted && removed.length == 0) {
+            uncertain = true;
+            boolean lines = first.content instanceof Units;
+            findNearby(lines ? RunTree.adjacent(start, false) : end, !lines, found);
+        }
         left.forEach(restored::add);
         restored.length += left.isEmpty() ? 0 : 1;
         found.forEach(restored::add);
@@ -154,6 +164,24 @@ public final class DoubledRange {
             }
         }
         return found;
+    }
+
+    /*
+     * What another client has inserted next to the originals while they were being removed can lie between them and
+     * their copies. So this finds the next gap with restored runs, unless that has copies of its own.
+     */
+    private void findNearby(@Nullable Run kept, boolean forward, List<Run> found) {
+        Run run = kept;
+        for (int i = 0; run != null && (found.isEmpty() ? i < NEARBY : !isKept(run)); i++) {
+            if (doubled.own().tagOf(run) != null) {
+                found.clear();
+                return;
+            }
+            if (isRestored(run)) {
+                found.add(forward ? found.size() : 0, run);
+            }
+            run = RunTree.adjacent(run, forward);
+        }
     }
 
     private boolean isKept(Run run) {

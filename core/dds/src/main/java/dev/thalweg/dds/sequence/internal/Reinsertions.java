@@ -25,10 +25,11 @@ public final class Reinsertions {
     /**
      * What waits for a repair.
      *
-     * @param own  the copies, tagged with the properties with which they were inserted
-     * @param seen the last sequence number that the restores have seen
+     * @param own     the copies, tagged with the properties with which they were inserted
+     * @param seen    the last sequence number that the restores have seen
+     * @param assumed see {@link Restore#assumed}
      */
-    record Doubled(Tracked own, Tracked restored, int seen) {}
+    record Doubled(Tracked own, Tracked restored, int seen, boolean assumed) {}
 
     private final Sequence sequence;
     /* By the insertions of the copies, oldest first. */
@@ -57,6 +58,7 @@ public final class Reinsertions {
      * @param removedAt see {@link dev.thalweg.dds.internal.Restores#undoes}
      */
     public void addStored(Stamp edit, int removedAt) {
+        edit.undoes = removedAt;
         if (edit.edit instanceof SequenceEdit.Insert) {
             Stamp removal = new Stamp(null, 0);
             removal.sequenceNumber = removedAt;
@@ -137,7 +139,9 @@ public final class Reinsertions {
         if (doubled == null) {
             SequenceEdit insertion = new SequenceEdit.Insert(0, "", 0, JsonObject.EMPTY);
             doubled = new Doubled(Tracked.remote(sequence, insertion, false),
-                    Tracked.remote(sequence, insertion, false), restore.to);
+                    Tracked.remote(sequence, insertion, false), restore.to, restore.assumed);
+        } else if (doubled.assumed && !restore.assumed) {
+            doubled = new Doubled(doubled.own, doubled.restored, doubled.seen, false);
         }
         return doubled;
     }

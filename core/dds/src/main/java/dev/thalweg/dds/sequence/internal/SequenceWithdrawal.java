@@ -7,7 +7,9 @@ import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The withdrawal of a kernel with sequences. These can {@linkplain Sequence#rollback roll back} any pending edit, so the
@@ -19,6 +21,8 @@ import java.util.List;
 public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends ChannelEvent> extends Withdrawal<O, E> {
     private final Kernel<O, E> kernel;
     private final OrderedEvents<E> queue;
+    /* The insertions of stored undos whose originals return. */
+    private final Set<Stamp> needless = new HashSet<>();
 
     /** Creates a withdrawal for a kernel and the queue of its events. */
     protected SequenceWithdrawal(Kernel<O, E> kernel, OrderedEvents<E> queue) {
@@ -65,6 +69,28 @@ public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends C
             }
         }
         return true;
+    }
+
+    /** Must be called before edits are discarded. */
+    protected final void discarding(List<Stamp> stamps) {
+        for (Stamp stamp : stamps) {
+            for (Run run : stamp.inOrder()) {
+                if (run.copy != null && run.copy.insertion().undoes > 0 && run.firstRemoval() == stamp) {
+                    needless.add(run.copy.insertion());
+                    run.copy = null;
+                }
+            }
+        }
+    }
+
+    /** Returns whether edits from a store undo a withdrawn removal. For other edits, the undo stack knows that. */
+    protected final boolean undoWithdrawn(List<Stamp> stamps) {
+        for (Stamp stamp : stamps) {
+            if (needless.contains(stamp)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

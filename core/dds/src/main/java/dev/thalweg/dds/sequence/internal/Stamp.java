@@ -40,6 +40,8 @@ public final class Stamp extends RunSet {
     Stamp reverted;
     /** Whether a summary had only the effect of the edit, so that its positions must be computed. */
     boolean reconstructed;
+    /** If it comes from a store: its value of {@link dev.thalweg.dds.internal.Restores#undoes}. */
+    int undoes;
     int sequenceNumber = PENDING;
     int reference;
     /** Increases with each edit. The edits of a batch have the same sequence number. */

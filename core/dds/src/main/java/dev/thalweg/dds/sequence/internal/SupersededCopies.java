@@ -68,6 +68,7 @@ public final class SupersededCopies {
             int length = Math.min(run.length, copy.length - found);
             if (length > 0 && (copy.content instanceof Units
                     ? undoes == Stamp.PENDING || run.pending() || run.insertion.sequenceNumber == undoes
+                            || Objects.requireNonNull(run.firstRemoval()).undoes == undoes
                     : TextPairs.text(run).regionMatches(0, TextPairs.text(copy), found, length))) {
                 shorten(run, length);
                 run.copy = new Copy(insertion, found - run.start);

@@ -83,13 +83,14 @@ final class TextPairs {
             List<Line> unpaired = new ArrayList<>();
             for (Line line : lines) {
                 boolean strict = pass < 2 || pass == 4 || isEdited(line);
-                if (!(pass == 0 || pass == 2 ? pairEqual(line, strict) : pairSimilar(line, strict, pass == 4))) {
+                if (!(pass == 0 || pass == 2 ? pairEqual(line, strict)
+                        : !range.uncertain && pairSimilar(line, strict, pass == 4))) {
                     unpaired.add(line);
                 }
             }
             lines = unpaired;
         }
-        if (lines.isEmpty() || !range.shifted) {
+        if (lines.isEmpty() || !range.shifted && !range.uncertain) {
             cursor = 0;
             delimiters.forEach(line -> pairEqual(line, false));
         }

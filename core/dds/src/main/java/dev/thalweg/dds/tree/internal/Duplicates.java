@@ -42,6 +42,8 @@ final class Duplicates {
     /* The commit of the latest restore, and the last sequence number that this restore has seen. */
     private @Nullable Commit restored;
     private int seen;
+    /* The nodes of the restores whose repairs wait, by their identities. */
+    private Map<String, Copy> unrepaired = new HashMap<>();
 
     Duplicates(Timeline timeline, Retention retention) {
         this.timeline = timeline;
@@ -116,11 +118,13 @@ final class Duplicates {
                 above = above.above();
             }
         }
-        Map<String, Copy> copies = new HashMap<>();
+        // A repair can move an element that a later restore has brought back, so it must know that copy as well.
+        Map<String, Copy> copies = unrepaired;
         placed.forEach(top -> visit(top,
                 (id, node) -> copies.put(id, new Copy(node, Contents.toJson(node), !filled.contains(node)))));
         EqualElements equal = new EqualElements(forest, concurrent, restore, filled, node -> identity(node).isEmpty());
         return editor -> {
+            unrepaired = new HashMap<>();
             equal.resolve(editor);
             own.forEach(top -> visit(top, (id, node) -> resolve(editor, node, copies)));
         };
