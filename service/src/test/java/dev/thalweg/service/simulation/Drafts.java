@@ -17,6 +17,9 @@ import java.util.function.Predicate;
  * what the draft itself has overwritten, removed or moved. Each method returns whether it did anything.
  */
 final class Drafts {
+    /** How the names of their users begin. */
+    static final String NAME = "draft";
+
     private static final List<Predicate<Edits>> EDITS = List.of(Edits::addCard, Edits::removeCard, Edits::moveCard,
             Edits::removeColumn, Edits::setField, Edits::setField, Edits::type, Edits::type, Edits::deleteWord,
             Edits::deleteBlock, Edits::addRow, Edits::removeRow, Edits::setCell, Edits::setKey, Edits::comment,
@@ -40,7 +43,7 @@ final class Drafts {
     /** Does the same with a given edit. */
     boolean edit(int slot, Random random, Predicate<Tab> edit) {
         if (current[slot] == null || current[slot].ended()) {
-            current[slot] = new Open(new User("draft" + all.size(), world.user(slot).role()), random);
+            current[slot] = new Open(new User(NAME + all.size(), world.user(slot).role()), random);
             all.add(current[slot]);
         }
         Open draft = current[slot];
@@ -150,10 +153,11 @@ final class Drafts {
         private void merged(int number, boolean edited, boolean ifUnchanged) {
             stored = true;
             tab.unsaved.clear();
-            oracle.read("a merged draft", number, new View(tab.container));
+            oracle.read("a merged draft", Math.max(number, tab.container.sequenceNumber()), new View(tab.container));
             SortedMap<Integer, Integer> batches = batches();
             // The edits of a tree are made again if a change of its schema has overtaken them.
-            int most = world.release > 1 || world.pageRelease > 1 ? 2 : 1;
+            // What the draft and a restore have doubled is removed in another batch.
+            int most = (world.release > 1 || world.pageRelease > 1 ? 2 : 1) + (oracle.restored ? 1 : 0);
             oracle.require(edited ? batches.size() <= most && batches.containsKey(number) : batches.isEmpty(),
                     Invariant.NOTHING_DOUBLES, () -> "a merge has returned " + number + " and stored " + batches);
             oracle.require(!ifUnchanged || !edited || batches.getOrDefault(number, 0) <= point,

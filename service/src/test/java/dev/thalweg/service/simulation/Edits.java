@@ -408,7 +408,7 @@ final class Edits {
         reverts = tab.undo.canUndo();
         if (reverts) {
             View before = new View(container);
-            tab.undo.undoOperation();
+            revert(tab.undo::undoOperation);
             world.oracle.undone(user, tab.transactions, before, new View(container));
         }
         return reverts;
@@ -417,8 +417,27 @@ final class Edits {
     boolean redo() {
         reverts = tab.undo.canRedo();
         if (reverts) {
-            tab.undo.redoOperation();
+            revert(tab.undo::redoOperation);
         }
         return reverts;
+    }
+
+    /* It can also change the texts of removed cards, which no view has. */
+    private void revert(Runnable step) {
+        Set<String> before = allWords();
+        step.run();
+        Set<String> after = allWords();
+        before.stream().filter(word -> !after.contains(word)).forEach(user.removed::add);
+        after.stream().filter(word -> !before.contains(word)).forEach(world.oracle.retyped::add);
+    }
+
+    private Set<String> allWords() {
+        Set<String> words = new HashSet<>();
+        container.observeObjects(object -> {
+            if (object instanceof SharedString string) {
+                words.addAll(List.of(string.getText().split("\\s+")));
+            }
+        }).cancel();
+        return words;
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -54,9 +55,12 @@ final class Oracle {
     }
 
     final SuggestionOracle suggestions = new SuggestionOracle(this);
+    /** The words that an undo or a redo has inserted again, also into the text of a removed card. */
+    final Set<String> retyped = new HashSet<>();
     /** The parts that can be edited although the document is locked, or null if it is not locked for certain. */
     List<String> lockExcept;
     boolean everLocked;
+    boolean restored;
     /** Whether the rule rejects all but comments. */
     boolean closed;
     /** Whether the service may have deleted operations, and structures and attachments without a handle. */
@@ -67,8 +71,10 @@ final class Oracle {
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final Map<String, Author> authors = new HashMap<>();
     private final TreeMap<Integer, View> points = new TreeMap<>();
+    private final Set<String> unrepaired = new HashSet<>();
+    /* What was deleted before the first limited token, so that the service may not know its part. Null until then. */
+    private List<String> removedUnobserved;
     private int lastEdit;
-    private boolean restored;
     private Violation violation;
 
     /** Keeps the first violation. It is not thrown here, where the product might catch it. */
@@ -107,6 +113,10 @@ final class Oracle {
 
     void connected(String clientId, Author author) {
         authors.put(clientId, author);
+        if (author.role() == Role.PLANNER && removedUnobserved == null) {
+            removedUnobserved = items.values().stream().filter(item -> item.left && !latest().has(item.name))
+                    .map(item -> item.name).toList();
+        }
     }
 
     View at(int sequenceNumber) {
@@ -143,6 +153,19 @@ final class Oracle {
             requireEqual(wanted, after.withoutComments(), "the restore");
         }
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
+        require(after.renamed.isEmpty() || restored, NOTHING_DOUBLES, () -> "a card has got a new identifier");
+        after.renamed.stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.arrived = true);
+        for (View.Entry entry : before.entries) {
+            Item item = items.get(entry.name());
+            if (item == null) {
+                continue;
+            }
+            // A restore replaces the copy that an undo has made. A merge has a removal and its undo in one batch.
+            item.left |= author.user().hasReplaced(item.name);
+            if (restore != null && item.left) {
+                author.user().changed.add(item.name);
+            }
+        }
         if (before.entries.equals(after.entries)) {
             return null;
         }
@@ -175,7 +198,8 @@ final class Oracle {
         } else if (suggestions.removedByDecision(entry, user)) {
             item.lostBy = null;
         } else if (!inRestoredCopy && !user.written.contains(entry.place()) && !before.within(entry,
-                name -> !after.has(name) && (user.removed.contains(name) || user.reverted.contains(name)))) {
+                name -> user.hasReplaced(name)
+                        || !after.has(name) && (user.removed.contains(name) || user.reverted.contains(name)))) {
             require(before.within(entry, user.moved::contains), NOTHING_VANISHES,
                     () -> "an edit of " + user + " has removed " + entry);
             item.lostBy = user.moved.contains(item.name) ? user : null;
@@ -259,7 +283,8 @@ final class Oracle {
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);
-            require(item == null || !item.arrived || shown.contains(name), NOTHING_FORBIDDEN,
+            require(item == null || !item.arrived || shown.contains(name) || to > from && retyped.contains(name),
+                    NOTHING_FORBIDDEN,
                     () -> what + " has the deleted " + name + "; "
                             + data.substring(Math.max(0, found.start() - 300), found.end()));
         }
@@ -288,9 +313,15 @@ final class Oracle {
     /** Checks that the service had a reason to reject an edit. */
     void rejected(User user, String reason, String operations) {
         NAME.matcher(operations).results().forEach(found -> user.rejected.add(found.group()));
+        // It may have been the repair of an undo, whose copy then stays.
+        if (restored) {
+            latest().doubled.stream().filter(user.reverted::contains).forEach(unrepaired::add);
+        }
         boolean limited = user.rolesSoFar.stream()
                 .anyMatch(role -> user.editedParts.stream().anyMatch(part -> !role.mayEdit(part)));
-        require(reason.startsWith(Board.REASON) || limited || everLocked || collected
+        boolean unknown = reason.endsWith("no known part") && removedUnobserved != null && removedUnobserved.stream()
+                .anyMatch(name -> user.moved.contains(name) || user.reverted.contains(name));
+        require(reason.startsWith(Board.REASON) || limited || unknown || everLocked || collected
                 || suggestions.explains(user, reason, restored), PERMITTED_IS_ACCEPTED,
                 () -> "an edit of " + user + " was rejected: " + reason);
     }
@@ -298,7 +329,9 @@ final class Oracle {
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
-        require(last.doubled.isEmpty(), NOTHING_DOUBLES, () -> "the document has twice " + last.doubled.getFirst());
+        for (String name : last.doubled) {
+            require(unrepaired.contains(name), NOTHING_DOUBLES, () -> "the document has twice " + name);
+        }
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");
         }

@@ -47,6 +47,11 @@ final class User {
         rolesSoFar.add(next);
     }
 
+    /** Returns whether the user is a draft that has removed an item and has undone that, which inserts a copy. */
+    boolean hasReplaced(String item) {
+        return name.startsWith(Drafts.NAME) && removed.contains(item) && reverted.contains(item);
+    }
+
     JsonObject toJson() {
         return JsonObject.builder().put("id", name).put("name", name).build();
     }

@@ -31,6 +31,7 @@ final class View {
     static final String BLOCK = "$.name";
     /** The characters of a word with the space after it. */
     static final int WORD = 5;
+    private static final int UUID_LENGTH = 36;
 
     /**
      * One occurrence of an item.
@@ -57,6 +58,8 @@ final class View {
     /** The threads that are on other words than their own. */
     final List<String> jumped = new ArrayList<>();
 
+    /** The items of cards that a repair has kept with a new identifier, next to the restored ones. They are no entries. */
+    final List<String> renamed = new ArrayList<>();
     /** The keys that hold null. */
     final List<String> omitted = new ArrayList<>();
     private final Map<String, Entry> byName = new LinkedHashMap<>();
@@ -166,10 +169,18 @@ final class View {
     }
 
     private void add(Entry entry) {
+        if (isGenerated(entry.name()) || entry.parent() != null && isGenerated(entry.parent())) {
+            renamed.add(entry.name());
+            return;
+        }
         entries.add(entry);
         if (byName.putIfAbsent(entry.name(), entry) != null) {
             doubled.add(entry.name());
         }
+    }
+
+    private static boolean isGenerated(String id) {
+        return id.length() == UUID_LENGTH;
     }
 
     Set<String> names() {
