@@ -156,8 +156,9 @@ final class Drafts {
             oracle.read("a merged draft", Math.max(number, tab.container.sequenceNumber()), new View(tab.container));
             SortedMap<Integer, Integer> batches = batches();
             // The edits of a tree are made again if a change of its schema has overtaken them.
-            // What the draft and a restore have doubled is removed in another batch.
-            int most = (world.release > 1 || world.pageRelease > 1 ? 2 : 1) + (oracle.restored ? 1 : 0);
+            // What the draft must not have brought back is removed in another batch.
+            boolean repairs = oracle.restored || !tab.user.reverted.isEmpty();
+            int most = (world.release > 1 || world.pageRelease > 1 ? 2 : 1) + (repairs ? 1 : 0);
             oracle.require(edited ? batches.size() <= most && batches.containsKey(number) : batches.isEmpty(),
                     Invariant.NOTHING_DOUBLES, () -> "a merge has returned " + number + " and stored " + batches);
             oracle.require(!ifUnchanged || !edited || batches.getOrDefault(number, 0) <= point,
