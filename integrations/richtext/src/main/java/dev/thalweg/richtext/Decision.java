@@ -44,7 +44,8 @@ enum Decision {
             for (String id : decided) {
                 // The service rejects this if a concurrent decision has removed the tag or a character.
                 operation.add(new StringEdit.Annotate(start, end,
-                        JsonObject.of(SuggestionKeys.DECIDED, SuggestionKeys.decided(id, lengths.getOrDefault(id, 0)))));
+                        JsonObject.of(SuggestionKeys.DECIDED,
+                                SuggestionKeys.decided(id, lengths.getOrDefault(id, 0)))));
             }
             if (!decided.isEmpty()) {
                 PendingSuggestions.of(stored).stream().map(Tagged::id).filter(ids::contains).forEach(pending::add);
