@@ -32,6 +32,7 @@ final class AppendLog implements AutoCloseable {
 
     private static final int CAPACITY = 1024 * 1024;
     private static final int HEADER = 16;
+    private static final int PAGE = 4096;
     /*
      * Bytes per document. A commit of the database writes at least one page for each document, and larger appends with
      * less effort than both files together.
@@ -58,17 +59,15 @@ final class AppendLog implements AutoCloseable {
     /** Opens or creates the file. If it is not empty, it must be {@linkplain #restart restarted} before something is added. */
     static AppendLog open(Path path) throws IOException {
         PrivateFolder.prepareFile(path);
-        RandomAccessFile file = new RandomAccessFile(path.toFile(), "rwd");
-        try {
-            int length = (int) Math.min(CAPACITY, file.length());
-            file.seek(length);
-            file.write(new byte[CAPACITY - length]);
-            file.seek(0);
-            return new AppendLog(path, file);
-        } catch (IOException e) {
-            file.close();
-            throw e;
+        // Linux caches a large write as one unit, which each synchronous write would then have to scan.
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(file.length());
+            for (long missing = CAPACITY - file.length(); missing > 0; missing -= PAGE) {
+                file.write(new byte[(int) Math.min(missing, PAGE)]);
+            }
+            file.getFD().sync();
         }
+        return new AppendLog(path, new RandomAccessFile(path.toFile(), "rwd"));
     }
 
     /** Returns whether a group consists of few messages per document and nothing else, and there is space for it. */
