@@ -70,6 +70,8 @@ public final class FinalSpace implements IdCompressor {
     private double version = 2;
     private int changedAt;
     private boolean invalid;
+    /* A resubmitted edit can name hundreds of ids of one session, whose key is expensive. */
+    private @Nullable Session asked;
 
     /**
      * An id in terms of its session.
@@ -110,7 +112,11 @@ public final class FinalSpace implements IdCompressor {
      * @throws ProtocolException if the session is not a UUID
      */
     public double finalId(String session, int number) throws ProtocolException {
-        Session known = sessions.get(key(session));
+        Session known = asked != null && session.equals(asked.uuid) ? asked : sessions.get(key(session));
+        if (known != null && known != asked) {
+            var unused = uuid(known);
+            asked = known;
+        }
         Cluster cluster = known == null ? null : known.last;
         while (cluster != null && number <= cluster.before) {
             cluster = cluster.previous;
