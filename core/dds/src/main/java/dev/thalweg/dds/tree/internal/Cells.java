@@ -54,20 +54,24 @@ final class Cells {
 
     private Cell find(int index, boolean filled) {
         int rest = index;
-        Object[] items = root.items;
-        for (int i = 0;; i++) {
-            if (items[i] instanceof Block block) {
+        Block block = root;
+        while (block.items[0] instanceof Block) {
+            Object[] items = block.items;
+            for (int i = 0;; i++) {
+                block = (Block) items[i];
                 int count = filled ? block.filled : block.total;
                 if (rest < count) {
-                    items = block.items;
-                    i = -1;
-                } else {
-                    rest -= count;
+                    break;
                 }
-            } else if (!filled) {
-                return (Cell) items[rest];
-            } else if (((Cell) items[i]).node != null && rest-- == 0) {
-                return (Cell) items[i];
+                rest -= count;
+            }
+        }
+        if (!filled || block.filled == block.total) {
+            return (Cell) block.items[rest];
+        }
+        for (int i = 0;; i++) {
+            if (((Cell) block.items[i]).node != null && rest-- == 0) {
+                return (Cell) block.items[i];
             }
         }
     }
