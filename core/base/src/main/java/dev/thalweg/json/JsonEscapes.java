@@ -33,6 +33,11 @@ final class JsonEscapes {
         return null;
     }
 
+    /** Returns a string with its quotes and escapes, or null if that is left to {@link JsonWriter}. */
+    static @Nullable String encode(String text) {
+        return null;
+    }
+
     /** Returns the escape sequence of a quote, a backslash, a control character or a lone surrogate. */
     static String of(char unit) {
         return switch (unit) {

@@ -157,6 +157,11 @@ public final class JsonWriter {
     }
 
     private void quote(String text) {
+        String quoted = JsonEscapes.encode(text);
+        if (quoted != null) {
+            out.append(quoted);
+            return;
+        }
         out.append('"');
         int length = text.length();
         int from = 0;

@@ -6,7 +6,7 @@ import org.teavm.jso.JSBody;
 
 /** Escape sequences of JSON strings. */
 final class JsonEscapes {
-    /** The length from which a regular expression is faster than a loop. */
+    /** The length from which a function of JavaScript is faster than a loop. */
     private static final int LONG = 24;
 
     private JsonEscapes() {}
@@ -59,6 +59,14 @@ final class JsonEscapes {
 
     @JSBody(params = "quoted", script = "try { return JSON.parse(quoted); } catch (e) { return null; }")
     private static native @Nullable String parse(String quoted);
+
+    /** Returns a string with its quotes and escapes, or null if a loop is faster. */
+    static @Nullable String encode(String text) {
+        return isWebAssembly() || text.length() < LONG ? null : stringify(text);
+    }
+
+    @JSBody(params = "text", script = "return JSON.stringify(text);")
+    private static native String stringify(String text);
 
     /** Returns the escape sequence of a quote, a backslash, a control character or an unpaired surrogate. */
     static String of(char unit) {
