@@ -101,16 +101,28 @@ public final class Committer {
         }
     }
 
-    /** Does the same, and makes the write on the caller's thread if the store is idle. So it may block. */
+    /** Does the same. If the store is idle, the caller's thread makes the write, and those that arrive meanwhile. */
     void submitOrWrite(StoreWrite write, Completion completion) {
         if (thread == null || !beginIfIdle()) {
             submit(write, completion);
             return;
         }
         try {
-            write(List.of(new Job(write, completion)));
+            for (List<Job> group = List.of(new Job(write, completion)); !group.isEmpty(); group = waiting()) {
+                write(group);
+            }
         } finally {
             written();
+        }
+    }
+
+    private List<Job> waiting() {
+        synchronized (queue) {
+            List<Job> group = new ArrayList<>();
+            while (!queue.isEmpty() && group.size() < MAX_GROUP) {
+                group.add(queue.remove());
+            }
+            return group;
         }
     }
 
@@ -165,12 +177,8 @@ public final class Committer {
                     // Only stop() may end this thread.
                 }
             }
-            List<Job> group = new ArrayList<>();
-            while (!queue.isEmpty() && group.size() < MAX_GROUP) {
-                group.add(queue.remove());
-            }
             writing = true;
-            return group;
+            return waiting();
         }
     }
 
