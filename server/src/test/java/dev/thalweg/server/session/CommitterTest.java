@@ -51,6 +51,21 @@ class CommitterTest {
     }
 
     @Test
+    void aCallerThatWritesAlsoWritesWhatArrivesMeanwhile() throws Exception {
+        try (SqliteStore store = SqliteStore.open(directory)) {
+            store.write(List.of(new StoreWrite.Create(new DocumentKey("t", "a"), List.of(), "ref", 1)));
+            Committer committer = new Committer(store);
+            List<Thread> writers = Collections.synchronizedList(new ArrayList<>());
+            committer.submitOrWrite(append("a", 1),
+                    first -> committer.submit(append("a", 2), second -> writers.add(Thread.currentThread())));
+            committer.submit(append("a", 3), third -> writers.add(Thread.currentThread()));
+            assertThat(committer.stop(20_000)).isTrue();
+            assertThat(writers).hasSize(2).containsOnlyOnce(Thread.currentThread()).startsWith(Thread.currentThread());
+            assertThat(store.header(new DocumentKey("t", "a")).headSequenceNumber()).isEqualTo(3);
+        }
+    }
+
+    @Test
     void writesToAClosedStoreFailWithoutEndingTheThread() throws Exception {
         SqliteStore store = SqliteStore.open(directory);
         Committer committer = new Committer(store);
