@@ -4,7 +4,8 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.CompressingStore;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
@@ -23,22 +24,9 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
     private static final int REST = 9;
     /* So that a long log delays no other one. */
     private static final int SEGMENTS_PER_TURN = 100;
-    /* Each segment costs a commit, so a document that is still being edited waits for this many messages. */
-    private static final int MANY_MESSAGES = 250;
     private static final long STOP_MILLIS = 1000;
 
-    /**
-     * The sequence numbers that a document had when it was first and last written since its compression.
-     *
-     * @param recent whether it was written since the previous turn
-     */
-    private record Written(int first, int last, boolean recent) {
-        boolean due() {
-            return !recent || last - first >= MANY_MESSAGES;
-        }
-    }
-
-    private final Map<DocumentKey, Written> edited = new ConcurrentHashMap<>();
+    private final Set<DocumentKey> edited = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final @Nullable Thread thread;
     private volatile boolean stopped;
@@ -55,8 +43,7 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
     @Override
     public void sequenced(DocumentKey document, int sequenceNumber) {
         if (thread != null) {
-            edited.merge(document, new Written(sequenceNumber, sequenceNumber, true),
-                    (earlier, now) -> new Written(earlier.first(), sequenceNumber, true));
+            edited.add(document);
         }
     }
 
@@ -65,14 +52,9 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
             boolean last = false;
             while (!last) {
                 last = stopping.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-                for (Map.Entry<DocumentKey, Written> entry : Map.copyOf(edited).entrySet()) {
-                    Written written = entry.getValue();
-                    if (last || written.due()) {
-                        edited.remove(entry.getKey());
-                        compress(compressor, entry.getKey());
-                    } else {
-                        edited.replace(entry.getKey(), written, new Written(written.first(), written.last(), false));
-                    }
+                for (DocumentKey document : List.copyOf(edited)) {
+                    edited.remove(document);
+                    compress(compressor, document);
                 }
             }
         } catch (InterruptedException e) {
@@ -90,7 +72,7 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
                     return;
                 }
             }
-            edited.put(document, new Written(0, MANY_MESSAGES, true));
+            edited.add(document);
         } catch (StoreException e) {
             // Nothing is lost, and a store that fails is reported by its writes.
             LOG.log(System.Logger.Level.DEBUG, "The operations of " + document + " stay uncompressed", e);
