@@ -101,7 +101,7 @@ public final class Committer {
         }
     }
 
-    /** Does the same. If the store is idle, the caller's thread makes the write, and those that arrive meanwhile. */
+    /** Does the same, but may block: if the store is idle, the caller writes until no write is waiting. */
     void submitOrWrite(StoreWrite write, Completion completion) {
         if (thread == null || !beginIfIdle()) {
             submit(write, completion);
