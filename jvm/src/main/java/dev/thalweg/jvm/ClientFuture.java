@@ -21,26 +21,19 @@ final class ClientFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public T join() {
-        requireOtherThread();
+        loop.beforeWaiting(this);
         return super.join();
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        requireOtherThread();
+        loop.beforeWaiting(this);
         return super.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        requireOtherThread();
+        loop.beforeWaiting(this);
         return super.get(timeout, unit);
-    }
-
-    private void requireOtherThread() {
-        if (loop.inside() && !isDone()) {
-            throw new IllegalStateException("the client's thread cannot wait for a future that it completes itself:"
-                    + " use thenAccept, or wait on another thread");
-        }
     }
 }

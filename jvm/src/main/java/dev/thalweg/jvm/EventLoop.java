@@ -4,6 +4,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import java.util.ArrayDeque;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The single thread on which a client runs. Tasks run one after another; exceptions are logged and do not affect later
  * tasks. It is a daemon thread, so it does not keep the JVM running.
  */
-final class EventLoop implements Timers {
+/* Not final, because the simulation runs clients on its own clock. */
+class EventLoop implements Timers {
     private final System.Logger log;
     private final ScheduledThreadPoolExecutor executor;
     /* The system clock is read once, so that the time never decreases. */
@@ -149,6 +151,14 @@ final class EventLoop implements Timers {
     /** Returns whether the current thread is this loop. */
     boolean inside() {
         return owner == null ? Thread.currentThread() == thread : owner.inside();
+    }
+
+    /** Called before a thread waits for a future that this loop completes. */
+    void beforeWaiting(Future<?> future) {
+        if (inside() && !future.isDone()) {
+            throw new IllegalStateException("the client's thread cannot wait for a future that it completes itself:"
+                    + " use thenAccept, or wait on another thread");
+        }
     }
 
     boolean ended() {

@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.TextSocket;
@@ -55,9 +56,13 @@ public final class JvmPlatform implements AutoCloseable {
     }
 
     JvmPlatform(EventLoop loop) {
+        this(loop, new JvmIds());
+    }
+
+    JvmPlatform(EventLoop loop, Ids ids) {
         this.loop = loop;
         requests = new JvmHttp(http, loop);
-        platform = new Platform(loop, new JvmIds(), this::open, requests);
+        platform = new Platform(loop, ids, this::open, requests);
     }
 
     /** Returns the interfaces for the core. */

@@ -47,18 +47,22 @@ final class MigrationRun {
 
     /** Returns the result. */
     CompletableFuture<MigrationProgress> start() {
-        Thread.ofVirtual().name("thalweg-migration-" + migration.name()).start(() -> {
-            try {
-                try (ExecutorService workers = Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory())) {
-                    pass(workers);
-                }
-                var unused = poll("", true);
-                result.complete(progress(0));
-            } catch (Throwable e) {
-                result.completeExceptionally(cause(e));
-            }
-        });
+        Thread.ofVirtual().name("thalweg-migration-" + migration.name())
+                .start(() -> run(Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory())));
         return result;
+    }
+
+    /** Makes the pass, closes the workers and completes the result. Blocks. */
+    void run(ExecutorService workers) {
+        try {
+            try (workers) {
+                pass(workers);
+            }
+            var unused = poll("", true);
+            result.complete(progress(0));
+        } catch (Throwable e) {
+            result.completeExceptionally(cause(e));
+        }
     }
 
     private void pass(ExecutorService workers) throws ExecutionException, InterruptedException {

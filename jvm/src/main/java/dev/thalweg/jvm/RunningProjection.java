@@ -18,7 +18,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Projection} that has been started. It has threads of its own, until it or its client is closed. Thread-safe. */
@@ -43,12 +45,13 @@ public final class RunningProjection implements AutoCloseable {
     private static final int FAILED_POLLS = 3;
     private static final long FAILING_DELAY_MILLIS = 4 * FIRST_RETRY_MILLIS;
 
-    /** @param due a value of {@link System#nanoTime} */
+    /** @param due a time of the clock */
     private record Retry(double mark, long delayMillis, long due) {}
 
     private final Projection<?> projection;
     private final DocumentManager manager;
     private final DocumentOpener documents;
+    private final LongSupplier clock;
     private final Feed feed;
     private final Thread poller;
     private final ProjectionCalls workers;
@@ -59,16 +62,24 @@ public final class RunningProjection implements AutoCloseable {
     private final Queue<Entry> handled = new ConcurrentLinkedQueue<>();
     private final Map<String, Retry> retries = new ConcurrentHashMap<>();
     private final LongAdder failures = new LongAdder();
-    private volatile long activeUntil = System.nanoTime();
+    private volatile long activeUntil;
     private volatile long backlog = -1;
     private volatile @Nullable String unreadable;
+    /* These two are used by the poller only. */
+    private String cursor = "";
+    private int failedPolls;
 
-    /** @param onEnd is called when it has stopped */
-    RunningProjection(Projection<?> projection, DocumentManager manager, DocumentOpener documents,
+    /**
+     * @param clock returns nanoseconds
+     * @param onEnd is called when it has stopped
+     */
+    RunningProjection(Projection<?> projection, DocumentManager manager, DocumentOpener documents, LongSupplier clock,
             Consumer<RunningProjection> onEnd) {
         this.projection = projection;
         this.manager = manager;
         this.documents = documents;
+        this.clock = clock;
+        activeUntil = clock.getAsLong();
         feed = new Feed(manager, projection.name(), projection.pause().toMillis());
         String name = "thalweg-projection-" + projection.name();
         workers = new ProjectionCalls(projection.name(), projection.timeLimit(), task -> thread(name, task));
@@ -135,38 +146,44 @@ public final class RunningProjection implements AutoCloseable {
     }
 
     private void follow() throws InterruptedException {
-        long interval = Math.clamp(projection.pause().toMillis() / 4, MIN_POLL_MILLIS, MAX_POLL_MILLIS);
-        String after = "";
-        int failed = 0;
         long delay = 0;
         while (!closed.await(delay, TimeUnit.MILLISECONDS)) {
-            delay = STANDBY_MILLIS;
             workers.check();
-            try {
-                long started = System.nanoTime();
-                Page page = await(poll(after, false), true);
-                failed = 0;
-                unreadable = null;
-                activeUntil = page.active() ? started + ACTIVE_NANOS : started;
-                if (!page.active()) {
-                    retries.clear();
-                    after = "";
-                    continue;
-                }
-                delay = interval;
-                if (busy.size() < MAX_BUSY) {
-                    page.entries().forEach(this::schedule);
-                    after = page.next() == null ? "" : page.next();
-                }
-            } catch (ExecutionException | TimeoutException | IllegalStateException e) {
-                if (!isClosed()) {
-                    failures.increment();
-                    LOG.log(failed > 0 ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                            "The projection {0} cannot read its feed, and keeps trying: {1}", name(), e.getMessage());
-                }
-                failed = Math.min(FAILED_POLLS, failed + 1);
-                unreadable = failed == FAILED_POLLS ? String.valueOf(e.getMessage()) : null;
+            delay = readPage(workers::execute);
+        }
+    }
+
+    /**
+     * Polls the feed once, and returns the milliseconds until the next poll. Blocks.
+     *
+     * @param calls runs the call for the document with an id
+     */
+    long readPage(BiConsumer<String, Runnable> calls) throws InterruptedException {
+        try {
+            long started = clock.getAsLong();
+            Page page = await(poll(cursor, false), true);
+            failedPolls = 0;
+            unreadable = null;
+            activeUntil = page.active() ? started + ACTIVE_NANOS : started;
+            if (!page.active()) {
+                retries.clear();
+                cursor = "";
+                return STANDBY_MILLIS;
             }
+            if (busy.size() < MAX_BUSY) {
+                page.entries().forEach(entry -> schedule(entry, calls));
+                cursor = page.next() == null ? "" : page.next();
+            }
+            return Math.clamp(projection.pause().toMillis() / 4, MIN_POLL_MILLIS, MAX_POLL_MILLIS);
+        } catch (ExecutionException | TimeoutException | IllegalStateException e) {
+            if (!isClosed()) {
+                failures.increment();
+                LOG.log(failedPolls > 0 ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                        "The projection {0} cannot read its feed, and keeps trying: {1}", name(), e.getMessage());
+            }
+            failedPolls = Math.min(FAILED_POLLS, failedPolls + 1);
+            unreadable = failedPolls == FAILED_POLLS ? String.valueOf(e.getMessage()) : null;
+            return STANDBY_MILLIS;
         }
     }
 
@@ -201,17 +218,17 @@ public final class RunningProjection implements AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    private void schedule(Entry entry) {
+    private void schedule(Entry entry, BiConsumer<String, Runnable> calls) {
         Retry retry = retries.get(entry.id());
         // A new edit may have corrected what the handler could not read.
-        boolean waits = retry != null && retry.mark() == entry.mark() && System.nanoTime() - retry.due() < 0;
+        boolean waits = retry != null && retry.mark() == entry.mark() && clock.getAsLong() - retry.due() < 0;
         if (!waits && busy.add(entry.id())) {
-            workers.execute(entry.id(), () -> attempt(entry));
+            calls.accept(entry.id(), () -> attempt(entry));
         }
     }
 
     private void attempt(Entry entry) {
-        if (isClosed() || System.nanoTime() - activeUntil >= 0) {
+        if (isClosed() || clock.getAsLong() - activeUntil >= 0) {
             busy.remove(entry.id());
             return;
         }
@@ -223,7 +240,7 @@ public final class RunningProjection implements AutoCloseable {
             Retry last = retries.get(entry.id());
             long delay = last == null ? FIRST_RETRY_MILLIS : Math.min(LAST_RETRY_MILLIS, 2 * last.delayMillis());
             retries.put(entry.id(),
-                    new Retry(entry.mark(), delay, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay)));
+                    new Retry(entry.mark(), delay, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(delay)));
             busy.remove(entry.id());
             failures.increment();
             LOG.log(System.Logger.Level.WARNING, "The projection " + name() + " failed for the document " + entry.id()

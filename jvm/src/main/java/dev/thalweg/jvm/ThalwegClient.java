@@ -368,7 +368,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      */
     public RunningProjection project(Projection<?> projection) {
         machine.requireOpen();
-        RunningProjection running = new RunningProjection(projection, manager, documents,
+        RunningProjection running = new RunningProjection(projection, manager, documents, System::nanoTime,
                 ended -> projections.remove(ended.name(), ended));
         if (projections.putIfAbsent(projection.name(), running) != null) {
             throw new IllegalStateException("there are two projections named '" + projection.name() + "'");
