@@ -1,7 +1,8 @@
 // The edits that accept or decline suggestions.
 
 import type { Span } from "../internal/blocks.js";
-import type { Edit } from "../thalweg-local.js";
+import type { Edit, JsonValue } from "../thalweg-local.js";
+import { checksumOf, randomFactor } from "./checksum.js";
 import { DECIDED, declined, marksOf, type Mark } from "./tags.js";
 
 export interface Decision {
@@ -14,18 +15,19 @@ export interface Decision {
 /**
  * Returns the decision on some suggestions of a text.
  *
- * It first names each suggestion on its characters. The service rejects that if another decision has come first; otherwise
+ * It first names each suggestion on its characters. The service rejects that if the suggestion has changed meanwhile; otherwise
  * opposite decisions on a replacement would delete both the old and the new words.
  */
-export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, accept: boolean): Decision {
-    const spans = (contents as Span[]).map(({ insert, attributes }) => {
-        const marks = marksOf(attributes).filter(({ tag }) => ids.has(tag.id));
-        return { length: insert.length, marks, named: [...new Set(marks.map(({ tag }) => tag.id))] };
+export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, accept: boolean, factor = randomFactor()): Decision {
+    const tagged = new Map([...ids].map((id) => [id, [] as Span[]]));
+    const spans = (contents as Span[]).map((span) => {
+        const marks = marksOf(span.attributes).filter(({ tag }) => ids.has(tag.id));
+        const named = [...new Set(marks.map(({ tag }) => tag.id))];
+        named.forEach((id) => tagged.get(id)!.push(span));
+        return { length: span.insert.length, marks, named };
     });
-    const decided = new Map<string, { id: string; length: number }>();
-    for (const { length, named } of spans) {
-        named.forEach((id) => decided.set(id, { id, length: length + (decided.get(id)?.length ?? 0) }));
-    }
+    const decided = new Map<string, JsonValue>([...tagged].map(([id, own]) =>
+        [id, { id, length: own.reduce((sum, { insert }) => sum + insert.length, 0), checksum: checksumOf(id, own, factor) }]));
     const steps: Edit[][] = [];
     for (let i = 0; spans.some(({ named }) => i < named.length); i++) {
         steps.push(spans.map(({ length, named }) =>

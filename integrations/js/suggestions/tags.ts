@@ -75,20 +75,32 @@ export function declined(formats: readonly Mark[]): Attributes {
     return Object.fromEntries(formats.flatMap(({ key, changed, before }) => [[key, null], [changed, before]])) as Attributes;
 }
 
-/** Returns the contents of a text with all its suggestions declined. Use it to export or search a text. */
-export function baseOf(contents: readonly Edit[]): Edit[] {
-    const base: { insert: string; attributes?: Attributes }[] = [];
+/** Returns the attributes of a character without suggested changes and tags. */
+export const baseAttributes = (stored: Attributes): Attributes => withoutTags(withChanges(stored, declined(pendingFormats(stored))));
+
+/* The function returns the attributes that a character gets, or undefined if it is left out. */
+function rewritten(contents: readonly Edit[], attributesOf: (stored: Attributes) => Attributes | undefined): Edit[] {
+    const result: { insert: string; attributes?: Attributes }[] = [];
     for (const edit of contents) {
-        if ("insert" in edit && !markOf(edit.attributes ?? {}, INSERTION)) {
-            const stored = edit.attributes ?? {};
-            const attributes = withoutTags(withChanges(stored, declined(pendingFormats(stored))));
-            const last = base.at(-1);
+        const attributes = "insert" in edit ? attributesOf(edit.attributes ?? {}) : undefined;
+        if ("insert" in edit && attributes) {
+            const last = result.at(-1);
             if (last && sameJson(last.attributes ?? {}, attributes)) {
                 last.insert += edit.insert;
             } else {
-                base.push({ insert: edit.insert, ...(Object.keys(attributes).length > 0 && { attributes }) });
+                result.push({ insert: edit.insert, ...(Object.keys(attributes).length > 0 && { attributes }) });
             }
         }
     }
-    return base;
+    return result;
+}
+
+/** Returns the contents of a text with all its suggestions declined. Use it to export or search a text. */
+export function baseOf(contents: readonly Edit[]): Edit[] {
+    return rewritten(contents, (stored) => (markOf(stored, INSERTION) ? undefined : baseAttributes(stored)));
+}
+
+/** Returns the contents that a text would have if all its suggestions were accepted. */
+export function acceptedOf(contents: readonly Edit[]): Edit[] {
+    return rewritten(contents, (stored) => (marksOf(stored).some(({ kind }) => kind === "deletion") ? undefined : withoutTags(stored)));
 }

@@ -6,12 +6,15 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.DecisionChecksum;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Accepts or declines suggestions, with the operations of docs/specifications/suggestions.md. */
 enum Decision {
     ACCEPT, DECLINE;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Decides on suggestions in one operation, and returns how many of them were pending. */
     int apply(SharedString text, Set<String> ids) {
@@ -29,11 +34,7 @@ enum Decision {
         List<StringEdit> results = new ArrayList<>();
         Set<String> pending = new HashSet<>();
         List<TextEdit> contents = text.collaborative().contents();
-        Map<String, Integer> lengths = new HashMap<>();
-        for (TextEdit edit : contents) {
-            TextEdit.Insert piece = (TextEdit.Insert) edit;
-            tagIds(piece.attributes(), ids).forEach(id -> lengths.merge(id, piece.text().length(), Integer::sum));
-        }
+        Map<String, JsonObject> values = decided(contents, ids, RANDOM.nextInt(2, DecisionChecksum.MODULUS));
         int end = 0;
         for (TextEdit edit : contents) {
             TextEdit.Insert piece = (TextEdit.Insert) edit;
@@ -42,10 +43,9 @@ enum Decision {
             end += piece.text().length();
             Set<String> decided = tagIds(stored, ids);
             for (String id : decided) {
-                // The service rejects this if a concurrent decision has removed the tag or a character.
+                // The service rejects this if a concurrent edit has changed the suggestion.
                 operation.add(new StringEdit.Annotate(start, end,
-                        JsonObject.of(SuggestionKeys.DECIDED,
-                                SuggestionKeys.decided(id, lengths.getOrDefault(id, 0)))));
+                        JsonObject.of(SuggestionKeys.DECIDED, Objects.requireNonNull(values.get(id)))));
             }
             if (!decided.isEmpty()) {
                 PendingSuggestions.of(stored).stream().map(Tagged::id).filter(ids::contains).forEach(pending::add);
@@ -58,6 +58,24 @@ enum Decision {
         operation.addAll(results.reversed());
         text.groupOperation(operation);
         return pending.size();
+    }
+
+    /** Returns the value of the key with which a decision names each suggestion. */
+    static Map<String, JsonObject> decided(List<TextEdit> contents, Set<String> ids, int factor) {
+        Map<String, Integer> lengths = new HashMap<>();
+        Map<String, DecisionChecksum> checksums = new HashMap<>();
+        for (TextEdit edit : contents) {
+            TextEdit.Insert piece = (TextEdit.Insert) edit;
+            for (String id : tagIds(piece.attributes(), ids)) {
+                lengths.merge(id, piece.text().length(), Integer::sum);
+                checksums.computeIfAbsent(id, absent -> new DecisionChecksum(id, factor)).add(piece.attributes(),
+                        piece.text().length());
+            }
+        }
+        Map<String, JsonObject> values = new HashMap<>();
+        checksums.forEach((id, checksum) -> values.put(id,
+                SuggestionKeys.decided(id, lengths.getOrDefault(id, 0)).with("checksum", checksum.finish())));
+        return values;
     }
 
     private static Set<String> tagIds(JsonObject stored, Set<String> ids) {

@@ -120,6 +120,78 @@ class SuggestionServiceTest {
         assertThat(contents(ada).toString()).doesNotContain("$decided", "Bob");
     }
 
+    private void link(String words, String address) {
+        bob.edit(text -> {
+            int start = text.getText().indexOf(words) + 1;
+            JsonObject stored = text.getPropertiesAtPosition(start);
+            JsonValue link = JsonObject.of("href", JsonValue.of(address));
+            JsonObject changes = JsonObject.of("link", link);
+            text.annotateRange(start, start + words.length(), stored.get("$format:link") instanceof JsonObject tag
+                    ? changes.with("$format:link", tag.with("after", link)) : changes);
+        });
+        get(bob.synced());
+    }
+
+    /** @param changed the words whose link is changed: those of an insertion, of a format, or of no suggestion */
+    @ParameterizedTest
+    @CsvSource({"elm, true, 1", "elm, false, 1", "lake, true, 1", "lake, false, 1", "here, true, 0", "here, false, 0"})
+    void aDecisionCoversWhatItsAuthorSaw(String changed, boolean offline, int rejections) {
+        String revised = "an [elm](/a) **too** by the [lake](/a) here\n";
+        bob.edit(text -> RichTexts.setMarkdown(Suggestions.by(BOB, text), revised));
+        point();
+        List<RejectedEdit> rejected = new CopyOnWriteArrayList<>();
+        ada.onRejectedEdit(rejected::add);
+        if (offline) {
+            ada.disconnect();
+        } else {
+            service.pause(client);
+        }
+        ada.edit(text -> decide(text, true));
+        link(changed, "/b");
+        service.resume(client);
+        ada.connect();
+        get(ada.synced().exceptionally(failure -> null));
+        point();
+        assertThat(rejected).hasSize(rejections).allMatch(each -> "suggestion-decided".equals(each.code()));
+        assertThat(markdown()).isEqualTo(rejections > 0 ? ORIGINAL : revised.replace("here", "[here](/b)"));
+    }
+
+    @Test
+    void aRedoDecidesOnWhatItsAuthorSeesNow() {
+        suggest();
+        ada.edit(text -> decide(text, true));
+        assertThat(ada.undo()).isTrue();
+        point();
+        bob.edit(text -> text.removeText(text.getText().indexOf("elm") + 2, text.getText().indexOf("elm") + 3));
+        link("em", "/b");
+        point();
+        assertThat(ada.redo()).isTrue();
+        point();
+        assertThat(markdown()).isEqualTo("an [em](/b) by the **lake** here\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+    void theUndoOfARestoreLeavesOneVersionOfAReplacement(boolean accepted, boolean decidedAgain) {
+        int suggested = suggest();
+        ada.edit(text -> decide(text, accepted));
+        point();
+        get(client.restore("page", suggested));
+        point();
+        if (decidedAgain) {
+            bob.edit(text -> decide(text, !accepted));
+            point();
+        }
+        List<RejectedEdit> rejected = new CopyOnWriteArrayList<>();
+        ada.onRejectedEdit(rejected::add);
+        assertThat(ada.undo()).isTrue();
+        get(ada.synced().exceptionally(failure -> null));
+        point();
+        assertThat(rejected).hasSize(decidedAgain ? 1 : 0);
+        assertThat(markdown()).isEqualTo(accepted == decidedAgain ? ORIGINAL : REVISED);
+        assertThat(contents(ada).toString()).doesNotContain("$decided", "Bob");
+    }
+
     private static void decide(SharedString text, boolean accept) {
         assertThat(accept ? Suggestions.accept(text, ids(text)) : Suggestions.decline(text, ids(text))).isEqualTo(2);
     }

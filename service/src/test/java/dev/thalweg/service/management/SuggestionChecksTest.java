@@ -52,6 +52,7 @@ class SuggestionChecksTest {
     private static final String FOREIGN = "changes a suggestion of another user";
     private static final String NAME = "must have the author 'rita' and the name 'RITA'";
     private static final String MALFORMED = "malformed suggestion";
+    private static final String OWN_FORMAT = "must be formatted directly";
     private static final String NO_TEXT = "something other than a text";
 
     record Lease(SharedString body, SharedString title, SharedMap cards, SharedMap comments, DocumentObjects objects) {
@@ -268,6 +269,10 @@ class SuggestionChecksTest {
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$deletion:rita", OWN.with("time", JsonValue.of(1e30)))),
                 new Forbidden(MALFORMED, lease -> lease.set(7, "$format:$insertion", OWN.with("after", OWN))),
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$format:bold", OWN.with("after", YES))),
+                new Forbidden(OWN_FORMAT, lease -> lease.format(7, OWN, NONE, color("red"))),
+                new Forbidden(OWN_FORMAT, lease -> lease.body().insertText(0, "x",
+                        inserted(OWN).with("color", color("red")).with("$format:color",
+                                OWN.with("before", color("tan")).with("after", color("red"))))),
                 new Forbidden("leaves the attribute",
                         lease -> lease.set(7, "$decided", SuggestionKeys.decided("r1", 1))),
                 new Forbidden("markerId", lease -> lease.body().insertMarker(0, 1,
@@ -428,6 +433,15 @@ class SuggestionChecksTest {
             lease.set(2, "$decided", SuggestionKeys.decided("o1", 1));
             lease.body().removeText(2, 3);
         }, lease -> lease.decide(false))).startsWith("suggestion-decided");
+        assertThat(storedText()).isEqualTo("abDefgH");
+    }
+
+    @Test
+    void aConcurrentDecisionWithoutAChecksumIsAccepted() throws Exception {
+        start(true);
+        ThalwegClient client = client("eve", Scopes.ALL);
+        assertThat(race(client, open(client, "lease"), lease -> lease.set(3, "bold", YES),
+                lease -> lease.decide(true))).isEmpty();
         assertThat(storedText()).isEqualTo("abDefgH");
     }
 

@@ -134,7 +134,10 @@ final class Suggesting {
         JsonObject attributes = word.text.getPropertiesAtPosition(word.start);
         String key = SuggestionKeys.FORMAT + SuggestionOracle.COLOR;
         JsonObject pending = SuggestionKeys.pendingTag(attributes, key);
-        if (pending != null && !SuggestionKeys.author(pending).equals(user.name)) {
+        JsonObject insertion = SuggestionKeys.tag(attributes, SuggestionKeys.INSERTION);
+        // Authors format their own insertions directly.
+        if (pending != null && !SuggestionKeys.author(pending).equals(user.name)
+                || insertion != null && SuggestionKeys.author(insertion).equals(user.name)) {
             return false;
         }
         JsonValue before = SuggestionKeys.baseAttributes(attributes).get(SuggestionOracle.COLOR);

@@ -39,6 +39,7 @@ final class StringRestore {
                 : wanted.hasBlocks() && !lineage.comparesOnly() ? BlockMatch.of(wanted, present)
                         : TextMatch.of(wanted, present));
         compare(wanted, present);
+        edits.addAll(RestoredSuggestions.edits(earlier, kept));
     }
 
     /**

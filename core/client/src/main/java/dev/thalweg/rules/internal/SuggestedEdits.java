@@ -9,6 +9,7 @@ import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -98,6 +99,9 @@ final class SuggestedEdits implements Inspector {
         require(attributes.has(INSERTION), DIRECT);
         for (int i = 0; i < attributes.size(); i++) {
             written(attributes, attributes.name(i));
+            if (attributes.name(i).startsWith(FORMAT)) {
+                requireDirectFormat(SuggestionKeys.pendingTag(attributes, attributes.name(i)));
+            }
         }
     }
 
@@ -119,11 +123,21 @@ final class SuggestedEdits implements Inspector {
                 require((oldFormat == null || isOwn(oldFormat)) && (newFormat == null || isOwn(newFormat)), FOREIGN);
                 require(ownText && newFormat == null || Objects.equals(oldBase.get(attribute), newBase.get(attribute)),
                         DIRECT);
+                if (ownText) {
+                    requireDirectFormat(newFormat);
+                }
             }
             if (after.has(key)) {
                 written(after, key);
             }
         }
+    }
+
+    /* Editors show the value `after`, but whoever accepts only the insertion would get `before`, which its author chose. */
+    private void requireDirectFormat(@Nullable JsonObject formatOfOwnText) {
+        require(formatOfOwnText == null || SuggestionKeys.before(formatOfOwnText)
+                .equals(Objects.requireNonNullElse(formatOfOwnText.get("after"), JsonNull.NULL)),
+                "this edit suggests a format for the user's own insertion, which must be formatted directly");
     }
 
     /* Checks the new value of a key. */

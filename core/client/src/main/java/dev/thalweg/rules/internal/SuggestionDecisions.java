@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.text.internal.DecisionChecksum;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,18 +20,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects a batch that accepts or declines a suggestion which its characters no longer have, whatever the token is.
+ * Rejects a batch that accepts or declines a suggestion which is no longer what its author saw, whatever the token is.
  * Otherwise, if one user accepts a replacement while another declines it, the old and the new words would both be removed.
  */
 public final class SuggestionDecisions {
+    /** Characters that a decision names. */
+    private record Named(JsonObject attributes, int length) {}
+
+    private final boolean concurrent;
     private final List<Sequence> strings = new ArrayList<>(1);
-    /* For each value of the key, the number of characters that the batch has given it. */
-    private final Map<JsonObject, Integer> named = new HashMap<>();
+    /* For each value of the key, the characters that the batch has given it, by their position. */
+    private final Map<JsonObject, Map<Integer, Named>> named = new HashMap<>();
     /* The attributes that the batch has written together with the key, as the undo of a decision does. */
     private final List<JsonObject> restored = new ArrayList<>(0);
     private boolean outdated;
 
-    private SuggestionDecisions() {}
+    private SuggestionDecisions(boolean concurrent) {
+        this.concurrent = concurrent;
+    }
 
     /** Starts to watch a batch that has not been applied, or returns null if it decides on no suggestion. */
     public static @Nullable SuggestionDecisions watch(Replica.Batch batch) {
@@ -38,7 +45,7 @@ public final class SuggestionDecisions {
         for (Replica.Operation operation : batch.operations()) {
             Sequence string = decides(operation.edit()) ? EditedStrings.of(batch.replica(), operation) : null;
             if (string != null) {
-                decisions = decisions == null ? new SuggestionDecisions() : decisions;
+                decisions = decisions == null ? new SuggestionDecisions(batch.concurrent()) : decisions;
                 decisions.strings.add(string);
                 string.inspector = decisions::inspect;
             }
@@ -68,18 +75,39 @@ public final class SuggestionDecisions {
             if (annotate.values().size() > 1) {
                 restored.add(annotate.values());
             }
+            int position = annotate.start();
             for (Run run : runs) {
                 outdated |= run.removed() || !SuggestionKeys.hasTag(Properties.apply(run.properties(), annotate),
                         SuggestionKeys.id(decided));
-                named.merge(decided, run.length(), Integer::sum);
+                named.computeIfAbsent(decided, absent -> new HashMap<>()).put(position,
+                        new Named(run.properties(), run.length()));
+                position += run.length();
             }
         }
     }
 
-    /* A client that sends a decision again leaves out the characters that were removed meanwhile. */
-    private boolean isIncomplete(JsonObject decided, int characters) {
+    /*
+     * A redo repeats the length and the checksum of the first decision. They do not count if its author has seen all that
+     * has happened since.
+     */
+    private boolean hasChanged(JsonObject decided, Map<Integer, Named> byPosition) {
+        String id = SuggestionKeys.id(decided);
+        if (!concurrent || restored.stream().anyMatch(written -> SuggestionKeys.hasTag(written, id))) {
+            return false;
+        }
+        JsonArray given = decided.get("checksum") instanceof JsonArray array && array.size() > 0 ? array : null;
+        DecisionChecksum checksum = new DecisionChecksum(id,
+                given != null && given.get(0) instanceof JsonNumber factor ? (int) factor.value() : 0);
+        List<Map.Entry<Integer, Named>> inOrder = new ArrayList<>(byPosition.entrySet());
+        inOrder.sort((one, other) -> one.getKey() - other.getKey());
+        int characters = 0;
+        for (Map.Entry<Integer, Named> each : inOrder) {
+            checksum.add(each.getValue().attributes(), each.getValue().length());
+            characters += each.getValue().length();
+        }
+        // A client that sends a decision again leaves out the characters that were removed meanwhile.
         return decided.get("length") instanceof JsonNumber length && characters < length.value()
-                && restored.stream().noneMatch(written -> SuggestionKeys.hasTag(written, SuggestionKeys.id(decided)));
+                || given != null && !given.equals(checksum.finish());
     }
 
     /**
@@ -89,7 +117,7 @@ public final class SuggestionDecisions {
      */
     public Decision conclude(Decision others) {
         strings.forEach(string -> string.inspector = null);
-        named.forEach((decided, characters) -> outdated |= isIncomplete(decided, characters));
+        named.forEach((decided, characters) -> outdated |= hasChanged(decided, characters));
         // This reason also explains why another check has rejected the batch.
         return outdated && (others instanceof Decision.Accept || others instanceof Decision.Reject)
                 ? new Decision.Reject(new Rejection("The suggestion was decided or changed in the meantime", null,
