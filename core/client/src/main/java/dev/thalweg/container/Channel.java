@@ -14,7 +14,9 @@ import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * summary tree, which is written to the next summary again. A {@linkplain #loadLater deferred} DDS is loaded from that tree
  * by the first call that needs it.
  */
-final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
+final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.Owner {
     /** A restored operation that another client has sent in another form, and the batch that had it. */
     private record Sent(PendingOp.Edit edit, PendingBatch batch) {}
 
@@ -248,6 +250,10 @@ final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
             pending--;
             apply(JsonNull.NULL, context, edit.operation());
             pending += mustRepeat(edit) ? 1 : 0;
+            JsonValue renamed = container.connection.comments.sentFor(edit);
+            if (renamed != null) {
+                apply(renamed, context, null);
+            }
         }
     }
 
@@ -278,6 +284,11 @@ final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
     @Override
     public void resubmit(PendingOp operation) {
         if (operation instanceof PendingOp.Edit edit) {
+            PendingOp renamed = quarantine == null ? container.connection.comments.rename(edit, user()) : null;
+            if (renamed != null) {
+                container.submissions.submit(renamed);
+                return;
+            }
             pending--;
             if (object != null && quarantine == null) {
                 PositionalKernel kernel = ChannelDriver.positional(object);
@@ -414,6 +425,11 @@ final class Channel implements ChannelHost, PostponingHost, PendingOp.Owner {
     @Override
     public @Nullable String clientId() {
         return container.clientId();
+    }
+
+    @Override
+    public JsonObject user() {
+        return container.user();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Backoff;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -63,6 +64,7 @@ final class Connection {
 
     final Nacks nacks;
     final Deferrals deferrals;
+    final RenamedComments comments = new RenamedComments();
     private final Container container;
     private final Timers timers;
     private final ContainerOptions options;
@@ -76,6 +78,8 @@ final class Connection {
     private boolean readOnly;
     /** The scopes of the last connection, or those of the token before the first. */
     List<String> scopes = Scopes.ALL;
+    /** The same for the user. */
+    JsonObject user = JsonObject.EMPTY;
     private @Nullable Attempt attempt;
     private @Nullable Subscription timer;
     boolean refreshToken;
@@ -107,6 +111,7 @@ final class Connection {
         loading = loaded;
         readOnly |= document.isReadOnly();
         scopes = document.scopes();
+        user = document.user();
     }
 
     ConnectionState state() {
@@ -448,7 +453,10 @@ final class Connection {
             clientId = connected.clientId();
             connectedAt = timers.now();
             scopes = connected.claims().scopes();
-            container.restores.userId = container.services.client().granted(connected.claims().user(), scopes).userId();
+            String userId = container.services.client().granted(connected.claims().user(), scopes).userId();
+            container.restores.userId = userId;
+            // The connection of a draft has no user before it is merged.
+            user = userId.isEmpty() ? user : connected.claims().user();
             change(ConnectionState.CATCHING_UP, "connected");
             if (attempt == this) {
                 writes = connected.mode() == ConnectionMode.WRITE;

@@ -6,6 +6,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -447,6 +448,11 @@ public final class Container {
     /** Returns whether the client may suggest changes to the strings of an initial object, as it may if it can edit that. */
     public boolean canSuggest(String part) {
         return writable() && WriteScopes.allowSuggesting(connection.scopes, part) && !initial.lacks(part);
+    }
+
+    /** Returns the user claim of the latest token, also while there is no connection. It is empty if that is unknown. */
+    public JsonObject user() {
+        return connection.user;
     }
 
     /** Adds a listener that receives the new value whenever {@link #readOnly} changes. */

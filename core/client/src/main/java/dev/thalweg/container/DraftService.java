@@ -4,6 +4,7 @@ import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -54,6 +55,11 @@ final class DraftService implements DocumentService {
     @Override
     public List<String> scopes() {
         return document.scopes();
+    }
+
+    @Override
+    public JsonObject user() {
+        return document.user();
     }
 
     @Override

@@ -310,7 +310,10 @@ final class Replacing implements PendingOp.Owner {
     @Override
     public void resubmit(PendingOp operation) {
         if (next != null) {
-            next.submissions.submit(operation);
+            PendingOp renamed = operation instanceof PendingOp.Repeated again
+                    && again.edit() instanceof PendingOp.Edit edit ? previous.connection.comments.rename(edit, next.user())
+                            : null;
+            next.submissions.submit(renamed == null ? operation : new PendingOp.Repeated(this, renamed));
         }
     }
 

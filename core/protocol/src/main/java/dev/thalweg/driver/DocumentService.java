@@ -26,6 +26,11 @@ public interface DocumentService {
         return Scopes.ALL;
     }
 
+    /** Returns the user claim that the latest request had. By default, and if it is unknown, it is empty. */
+    default JsonObject user() {
+        return JsonObject.EMPTY;
+    }
+
     /**
      * Opens a connection to the document's op stream. To reconnect, open a new one.
      *

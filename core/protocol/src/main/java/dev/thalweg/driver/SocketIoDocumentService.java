@@ -68,6 +68,11 @@ final class SocketIoDocumentService implements DocumentService {
     }
 
     @Override
+    public JsonObject user() {
+        return tokens.user();
+    }
+
+    @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
         SocketIoConnection connection = new SocketIoConnection(platform, endpoint, options, documentId, request, tokens,
                 listener);

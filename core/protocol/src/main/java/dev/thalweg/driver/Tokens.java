@@ -82,6 +82,12 @@ public final class Tokens {
         }
     }
 
+    /** Returns the user claim of the last token, or an empty object. */
+    JsonObject user() {
+        JsonObject claims = token == null ? null : claims(token);
+        return claims != null && claims.get("user") instanceof JsonObject user ? user : JsonObject.EMPTY;
+    }
+
     /** Records that the service has refused a new token with 403, and returns whether another one is worth trying. */
     boolean forbidden() {
         return ++forbidden < RetryPolicy.MAX_TOKENS;

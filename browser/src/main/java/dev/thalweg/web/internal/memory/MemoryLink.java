@@ -139,6 +139,11 @@ public final class MemoryLink implements ServiceFactory {
         }
 
         @Override
+        public JsonObject user() {
+            return user;
+        }
+
+        @Override
         public DeltaConnection connect(ConnectionRequest request, DeltaListener listener) {
             Connection connection = new Connection(listener);
             ask(request("connect", id).put("connection", connection.id).put("client", request.client().toJson())

@@ -67,7 +67,8 @@ public final class StoredComments {
         return value.get("created") instanceof JsonNumber && value.get("order") instanceof JsonNumber;
     }
 
-    private static boolean isResolution(JsonObject value) {
+    /** Returns whether the value of an entry has the form of a resolution. */
+    public static boolean isResolution(JsonObject value) {
         return value.size() == 3 && value.get("author") instanceof JsonString
                 && value.get("name") instanceof JsonString && value.get("time") instanceof JsonNumber;
     }

@@ -10,9 +10,11 @@ import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.Inspector;
+import dev.thalweg.dds.sequence.internal.Renaming;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -27,6 +29,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.text.internal.AuthorNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -61,6 +64,8 @@ final class StringKernel
     StringKernel(int nodeCapacity) {
         sequence = new Sequence(events, nodeCapacity);
         intervals = new Intervals(sequence.positions());
+        sequence.rename = properties -> string != null && ChannelDriver.host(string) instanceof UserHost host
+                ? AuthorNames.inTags(properties, host.user()) : properties;
     }
 
     @Override
@@ -362,6 +367,7 @@ final class StringKernel
         operation.reference = reference.getAsInt();
         operation.edits = new ArrayList<>();
         for (Stamp stamp : operation.stamps) {
+            Renaming.pending(sequence, stamp);
             operation.edits.addAll(sequence.resubmit(stamp, operation.reference));
         }
         IntervalEdit interval = operation.interval;

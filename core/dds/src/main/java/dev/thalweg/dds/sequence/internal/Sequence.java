@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ public final class Sequence {
     int markedOrder;
     /** Set by a service while it checks a batch. */
     public @Nullable Inspector inspector;
+    /** Gives properties the present name of this client's user. It returns its argument if nothing changes. */
+    public UnaryOperator<JsonObject> rename = properties -> properties;
     private SequenceObserver observer;
     private final Positions positions = new Positions(this);
     private final List<Run> selection = new ArrayList<>();

@@ -101,7 +101,8 @@ public final class Tracked extends RunSet {
     }
 
     /** Reverts what is left of the edit. Units and properties that have changed since are left alone. */
-    public void revert(Editor editor) {
+    public void revert(Editor target) {
+        Editor editor = inverse -> target.apply(Renaming.of(sequence, inverse));
         renew();
         List<Run> runs = inOrder();
         if (gap != null) {
@@ -162,7 +163,8 @@ public final class Tracked extends RunSet {
         }
         Tag tag = tagOf(run);
         JsonObject values = tag == null ? JsonObject.EMPTY
-                : Properties.reverting(tag.before(), tag.after(), run.properties);
+                : Properties.reverting(sequence.rename.apply(tag.before()), sequence.rename.apply(tag.after()),
+                        sequence.rename.apply(run.properties));
         if (values.size() > 0) {
             // The withdrawal of another pending annotation may change the values for this run only.
             if (last instanceof SequenceEdit.Annotate next && next.start() == end && next.values().equals(values)

@@ -1,0 +1,9 @@
+package dev.thalweg.dds.internal;
+
+import dev.thalweg.json.JsonObject;
+
+/** A host of a channel that knows who edits it. */
+public interface UserHost {
+    /** Returns the user claim of the latest token. It is empty if that is unknown. */
+    JsonObject user();
+}
