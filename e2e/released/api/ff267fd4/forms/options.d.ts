@@ -1,0 +1,49 @@
+import type { Container, Directory, SharedDirectory, SharedMap, TypedMap } from "../thalweg.js";
+import type { SharedString } from "../thalweg-string.js";
+import type { TreeNode } from "../thalweg-tree.js";
+/** What a form edits: an object or map node of a tree, or a map. */
+export type FormValue = TreeNode | SharedMap | SharedDirectory | Directory | TypedMap<unknown>;
+/**
+ * What a field contains beyond its type. Dates and times are strings as in ISO 8601, and an `instant` has an offset or `Z`. A
+ * `decimal` is a string with a point. An array lists the possible values.
+ */
+export type Format = "integer" | "decimal" | "date" | "time" | "datetime" | "instant" | "month" | readonly string[];
+/** Why a value is not in the document. */
+export interface Problem {
+    /** In English, unless it comes from a rule or from the browser. */
+    readonly reason: string;
+    /**
+     * That of a rejection, or one of the form's: `required`, `number`, `integer`, `date`, `invalid` for the constraints of the
+     * control, and `not-saved` if the edit is impossible.
+     */
+    readonly code?: string | undefined;
+}
+/** The options of both kinds of binding. */
+export interface CommonOptions {
+    /** The document, or a draft. */
+    readonly container: Container;
+    /** For a data structure behind a handle, the initial object that leads to it. Its rights then apply. */
+    readonly part?: string | undefined;
+    /** Returns the text for a problem, for example a translation. By default, that is its reason. */
+    readonly describe?: ((problem: Problem) => string | undefined) | undefined;
+}
+export interface FormOptions extends CommonOptions {
+    readonly value: FormValue;
+    /**
+     * Returns false for a field or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway.
+     *
+     * @param owner the option `value`, or the node of a row
+     */
+    readonly editable?: ((name: string, owner: FormValue) => boolean) | undefined;
+    /** Returns the content of the row that a button with `data-add` appends to the array with this name. */
+    readonly newRow?: ((name: string) => unknown) | undefined;
+    /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
+    readonly formats?: {
+        readonly [name: string]: Format;
+    } | undefined;
+}
+export interface InputOptions extends CommonOptions {
+    readonly text: SharedString;
+    /** Returns false while a rule does not let the user edit. Locks and tokens apply anyway. */
+    readonly editable?: (() => boolean) | undefined;
+}
