@@ -2,7 +2,7 @@
 import { dirname, join, relative, resolve, sep } from "node:path";
 
 /** The entry points whose types the others use, in the order in which a type is looked for. */
-const SHARED = ["thalweg.d.ts", "thalweg-local.d.ts", "thalweg-full.d.ts"];
+const SHARED = ["thalweg.d.ts", "thalweg-local.d.ts", "thalweg-full.d.ts", "comments/index.d.ts", "suggestions/index.d.ts"];
 
 /** The parsed files of TypeScript's library and of other packages, which all compilations share. */
 const installed = new Map();
@@ -37,7 +37,8 @@ export function joined(ts, options, project, entry) {
     }
     const root = isInFolder(ts, entry) ? dirname(dirname(entry)) : dirname(entry);
     const others = root === dirname(entry) ? []
-        : [...SHARED.map((name) => join(root, name)), join(dirname(entry), "index.d.ts")].filter((file) => file !== entry);
+        : [...SHARED.map((name) => join(root, name)), join(dirname(entry), "index.d.ts")]
+            .filter((file) => file !== entry && ts.sys.fileExists(file));
     const program = ts.createProgram([entry, ...others], options, hostFor(ts, options, project));
     const checker = program.getTypeChecker();
     const target = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
