@@ -9,10 +9,13 @@ import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Compares an edit with the pending suggestions that its author has made before, and that the author does not see. */
 final class EarlierSuggestions {
@@ -26,6 +29,50 @@ final class EarlierSuggestions {
             position = step.at() + (edit instanceof TextEdit.Insert ? 0 : step.text().length());
         }
     }
+
+    /** What a suggestion or a stretch inserts. */
+    private static final class Insertion {
+        final StringBuilder text = new StringBuilder();
+        /* Images, mentions and the like. */
+        final Set<String> objects = new HashSet<>();
+
+        void add(String characters, JsonObject attributes) {
+            text.append(characters);
+            String key = Words.embedKey(new Run(Schema.MARKER, attributes, Run.NOT_STORED).embedAttributes());
+            if (characters.contains(Schema.MARKER) && !key.equals(Words.embedKey(JsonObject.EMPTY))) {
+                objects.add(key);
+            }
+        }
+
+        Set<String> words() {
+            Set<String> words = new HashSet<>(objects);
+            StringBuilder word = new StringBuilder();
+            (text + " ").codePoints().forEach(point -> {
+                if (Words.isLetter(point)) {
+                    word.appendCodePoint(point);
+                } else {
+                    words.add(word.toString().toLowerCase(Locale.ROOT));
+                    words.add(Character.isLetterOrDigit(point) ? Character.toString(point) : "");
+                    word.setLength(0);
+                }
+            });
+            words.remove("");
+            return words;
+        }
+
+        /** Returns whether most words of the shorter one are in the other, so that both together would double them. */
+        boolean overlaps(Insertion other) {
+            Set<String> own = words();
+            Set<String> others = other.words();
+            int fewer = Math.min(own.size(), others.size());
+            own.retainAll(others);
+            return fewer > 0 ? 2 * own.size() > fewer
+                    : text.indexOf(other.text.toString()) >= 0 || other.text.indexOf(text.toString()) >= 0;
+        }
+    }
+
+    /* The end of one block and the start of the next are the same place. */
+    private static final int NEAR = 2;
 
     private final String author;
     private final Set<String> shown;
@@ -87,6 +134,40 @@ final class EarlierSuggestions {
                     Objects.requireNonNullElse(tagged.tag().get("after"), JsonNull.NULL));
         }
         return new TextEdit.Retain(step.text().length(), changes);
+    }
+
+    /**
+     * Returns the ids of the earlier suggestions whose insertions a stretch extends, shortens or rewords. Other words at
+     * the same place are an addition.
+     *
+     * @param ignored the numbers of stretches that are not stored
+     */
+    Set<String> reworded(List<Step> steps, int[] stretches, Set<Integer> ignored) {
+        Map<String, Insertion> earlier = new HashMap<>();
+        TreeMap<Integer, Set<String>> places = new TreeMap<>();
+        for (Step step : steps) {
+            for (Tagged tagged : at(step).stream().filter(Tagged::inserts).toList()) {
+                earlier.computeIfAbsent(tagged.id(), absent -> new Insertion()).add(step.text(), step.stored());
+                places.computeIfAbsent(step.at(), absent -> new HashSet<>()).add(tagged.id());
+            }
+        }
+        Map<Integer, Insertion> added = new HashMap<>();
+        Map<Integer, Set<String>> near = new HashMap<>();
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            if (step.edits() && !ignored.contains(stretches[i])) {
+                int end = step.at() + (step.action() == Action.INSERT ? 0 : step.text().length());
+                places.subMap(step.at() - NEAR, true, end + NEAR, true).values()
+                        .forEach(near.computeIfAbsent(stretches[i], absent -> new HashSet<>())::addAll);
+                if (step.action() == Action.INSERT) {
+                    added.computeIfAbsent(stretches[i], absent -> new Insertion()).add(step.text(), step.shown());
+                }
+            }
+        }
+        Set<String> reworded = new HashSet<>();
+        added.forEach((stretch, insertion) -> near.getOrDefault(stretch, Set.of()).stream()
+                .filter(id -> insertion.overlaps(Objects.requireNonNull(earlier.get(id)))).forEach(reworded::add));
+        return reworded;
     }
 
     /** Returns the ids of the earlier suggestions whose keys a step overwrites. */

@@ -2,43 +2,42 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
-import dev.thalweg.platform.Subscription;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.richtext.ShownText.Step;
-import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
-import dev.thalweg.text.TextUndo;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The view of {@link Suggestions#by}. */
-final class SuggestingText implements CollaborativeText {
+final class SuggestingText extends TextView {
+    /* A space, groups of digits, or characters without a space in a script that separates its words by spaces. */
+    private static final Pattern INSIDE_A_VALUE = Pattern.compile("[ \\d]+|[^\\s\\u2028\\uFFFC\\u3000-\\u303F"
+            + "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]+");
+
     private final Author author;
     private final SharedString string;
-    private final CollaborativeText stored;
     /* The ids of the suggestions that this view shows. */
     private final Set<String> own = new HashSet<>();
     private final Editing reading = new Suggesting(JsonObject.EMPTY, own);
 
     SuggestingText(Author author, SharedString string) {
+        super(string.collaborative());
         this.author = author;
         this.string = string;
-        stored = string.collaborative();
     }
 
-    private ShownText shown() {
+    @Override
+    ShownText shown() {
         return new ShownText(stored.contents(), reading);
     }
 
@@ -58,12 +57,12 @@ final class SuggestingText implements CollaborativeText {
     public void apply(List<TextEdit> edits, @Nullable Object origin) {
         edits.forEach(SuggestingText::requireNoReservedKey);
         ShownText shown = shown();
-        List<Step> steps = shown.steps(joinedAcrossSpaces(edits, shown));
+        List<Step> steps = shown.steps(joined(edits, shown));
         int[] stretches = Stretches.number(steps, own);
         EarlierSuggestions earlier = new EarlierSuggestions(author.id(), Set.copyOf(own));
         Map<Integer, String> repeated = earlier.repeated(steps, stretches);
         Map<Integer, Suggesting> suggestions = continued(steps, stretches);
-        Set<String> replaced = new HashSet<>();
+        Set<String> replaced = earlier.reworded(steps, stretches, repeated.keySet());
         Delta translated = new Delta();
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
@@ -76,6 +75,7 @@ final class SuggestingText implements CollaborativeText {
         }
         stored.apply(translated.build(), origin);
         own.addAll(repeated.values());
+        replaced.removeAll(own);
         if (!replaced.isEmpty()) {
             // Otherwise the new words of an earlier replacement would remain as an insertion.
             int unused = Decision.DECLINE.apply(string, replaced);
@@ -95,19 +95,20 @@ final class SuggestingText implements CollaborativeText {
         }
     }
 
-    /* Revisions compare words, so they would replace a phrase word by word and keep its spaces. */
-    private static List<TextEdit> joinedAcrossSpaces(List<TextEdit> edits, ShownText shown) {
+    /* Revisions compare words, so they would replace a phrase, an amount or a date piece by piece. */
+    private static List<TextEdit> joined(List<TextEdit> edits, ShownText shown) {
         List<TextEdit> joined = new ArrayList<>();
         long position = 0;
         for (int i = 0; i < edits.size(); i++) {
             TextEdit edit = edits.get(i);
-            if (edit.equals(new TextEdit.Retain(1)) && i > 0 && i + 1 < edits.size() && position >= 0
-                    && position < shown.length() && !(edits.get(i - 1) instanceof TextEdit.Retain)
-                    && !(edits.get(i + 1) instanceof TextEdit.Retain)
-                    && shown.contents((int) position, (int) position + 1).getFirst() instanceof TextEdit.Insert kept
-                    && kept.text().equals(" ")) {
-                joined.add(kept);
-                joined.add(new TextEdit.Delete(1));
+            List<TextEdit> kept = edit instanceof TextEdit.Retain retain && retain.attributes().size() == 0 && i > 0
+                    && i + 1 < edits.size() && position >= 0 && position + retain.length() <= shown.length()
+                    && !(edits.get(i - 1) instanceof TextEdit.Retain) && !(edits.get(i + 1) instanceof TextEdit.Retain)
+                            ? shown.contents((int) position, (int) position + retain.length()) : List.of();
+            String text = kept.stream().map(each -> ((TextEdit.Insert) each).text()).collect(Collectors.joining());
+            if (INSIDE_A_VALUE.matcher(text).matches()) {
+                joined.addAll(kept);
+                joined.add(new TextEdit.Delete(text.length()));
             } else {
                 joined.add(edit);
             }
@@ -132,61 +133,5 @@ final class SuggestingText implements CollaborativeText {
             }
         }
         return continued;
-    }
-
-    @Override
-    public int length() {
-        return shown().length();
-    }
-
-    @Override
-    public boolean readOnly() {
-        return stored.readOnly();
-    }
-
-    @Override
-    public List<TextEdit> contents() {
-        return shown().contents();
-    }
-
-    @Override
-    public List<TextEdit> contents(int from, int to) {
-        ShownText shown = shown();
-        if (from < 0 || from > to || to > shown.length()) {
-            throw new IllegalArgumentException(
-                    "the range must be ascending and from 0 to " + shown.length() + ", was " + from + " to " + to);
-        }
-        return shown.contents(from, to);
-    }
-
-    @Override
-    public Subscription subscribe(Consumer<? super Changed> listener) {
-        throw new UnsupportedOperationException("a view for suggesting has no events; subscribe to its string");
-    }
-
-    @Override
-    public JsonValue cursor(int position, Affinity affinity) {
-        ShownText shown = shown();
-        int at = shown.storedPosition(position);
-        if (affinity == Affinity.BEFORE) {
-            at = position == 0 ? 0 : shown.storedPosition(position - 1) + 1;
-        }
-        return stored.cursor(at, affinity);
-    }
-
-    @Override
-    public OptionalInt position(JsonValue cursor) {
-        OptionalInt position = stored.position(cursor);
-        return position.isEmpty() ? position : OptionalInt.of(shown().shownPosition(position.getAsInt()));
-    }
-
-    @Override
-    public Subscription holdRemote() {
-        return stored.holdRemote();
-    }
-
-    @Override
-    public TextUndo undoManager(Collection<? extends @Nullable Object> origins) {
-        return stored.undoManager(origins);
     }
 }

@@ -78,7 +78,7 @@ final class Words {
     }
 
     /* Scripts without spaces between words are compared by character. */
-    private static boolean isLetter(int point) {
+    static boolean isLetter(int point) {
         int type = Character.getType(point);
         if (type == Character.NON_SPACING_MARK || type == Character.COMBINING_SPACING_MARK) {
             return true;

@@ -48,6 +48,10 @@ class SuggestionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             <p>one oak and one elm</p> | <p>two oak and one fir</p> | one>two ; elm>fir
             <p>the old oak is here</p> | <p>the young elm is here</p> | old oak>young elm
+            <p>Pay 1,000 by 2026-03-01.</p> | <p>Pay 2,500 by 2027-03-15.</p> | 1,000>2,500 ; 2026-03-01>2027-03-15
+            <p>Pay 1 000 000 now</p> | <p>Pay 2 000 500 now</p> | 1 000 000>2 000 500
+            <p>at a.example.org today</p> | <p>at b.example.com today</p> | a.example.org>b.example.com
+            <p>東の森と西の湖</p> | <p>北の森と南の湖</p> | 東>北 ; 西>南
             <p>an oak</p> | <p>an <b>oak</b></p> | >bold
             <p>oak</p><p>elm</p> | <h2>oak</h2><p>elm</p><p>fir</p> | >$.level,$block ; >fir¶
             <p>oak</p><p>elm</p><p>fir</p> | <ul><li>oak<li>elm<li>fir</ul> | >$in
@@ -92,6 +96,24 @@ class SuggestionsTest {
         suggest(ADA, "an elm by the river");
         suggest(ADA, "an alder by the lake");
         assertThat(pending().split(" ; ")).containsExactlyInAnyOrder("oak>ash", "oak>alder", "lake>river");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Go.¶Bring lunch.              | Go.¶Bring lunch.¶Bring boots.  | Go.¶Bring lunch.¶Bring boots.
+            Go.¶Bring lunch.¶Bring boots. | Go.¶Bring boots.               | Go.¶Bring boots.
+            Go.¶Bring lunch.              | Go.¶Bring a cold **lunch**.    | Go.¶Bring a cold **lunch**.
+            Go.¶Bring lunch.              | Go!¶Bring lunch.               | Go!¶Bring lunch.
+            Go early.                     | Go very early.                 | Go very early.
+            Go.¶![](/a.png)               | Go.¶![](/a.png)¶![](/b.png)    | Go.¶![](/a.png)¶![](/b.png)
+            Go.¶![](/a.png)               | Go.¶![](/b.png)                | Go.¶![](/a.png)¶![](/b.png)
+            Go.¶Bring lunch.              | Go.¶Bring boots.               | Go.¶Bring lunch.¶Bring boots.
+            """)
+    void anotherRevisionNeitherDoublesNorDropsWhatItsAuthorHasInserted(String first, String second, String accepted) {
+        RichTexts.setMarkdown(text, "Go.");
+        suggest(ADA, first.replace("¶", "\n\n"));
+        suggest(ADA, second.replace("¶", "\n\n"));
+        assertThat(acceptAll().strip().replace("\n\n", "¶")).isEqualTo(accepted);
     }
 
     @Test
