@@ -7,7 +7,7 @@ import { liftListItem, wrapInList } from "@tiptap/pm/schema-list";
 import { Comments } from "thalweg/comments";
 import { SharedString } from "thalweg/full";
 import { collaboration, readDocument, redo, undo } from "thalweg/prosemirror";
-import { baseOf, Suggestions } from "thalweg/suggestions";
+import { acceptedOf, baseOf, Suggestions } from "thalweg/suggestions";
 import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionsAt } from "thalweg/suggestions/prosemirror";
 import { bold, doc, h, p, schema } from "./documents.mjs";
 import { assertDocument, Editor } from "./replicas.mjs";
@@ -28,11 +28,12 @@ const first = (editor) => editor.suggestions.list()[0].id;
 test("the fixtures", async (t) => {
     // Nothing is delivered, because the service would refuse some of the malformed values.
     const { ada: { suggestions, text } } = await open(t, ["ada"]);
-    for (const { name, contents, base, list, decisions } of FIXTURES) {
+    for (const { name, contents, base, accepted, list, decisions } of FIXTURES) {
         await t.test(name, () => {
             const load = () => text.apply([{ delete: text.length }, ...contents]);
             load();
             assert.deepEqual(baseOf(contents), base);
+            assert.deepEqual(acceptedOf(contents), accepted);
             assert.deepEqual(suggestions.list().map((each) => ({ ...each, ...suggestions.range(each.id) })), list);
             for (const { accept, decline, contents: expected } of decisions) {
                 load();

@@ -11,6 +11,7 @@ import { firstOf, type Quotation, type Store } from "./store.js";
 export interface CommentedContainer {
     readonly initialObjects: object;
     readonly disposed: boolean;
+    readonly user?: { readonly id: string; readonly name: string } | undefined;
     canEdit(part: string): boolean;
     edit(edits: () => void): void;
     onReadOnlyChanged(listener: () => void): () => void;
@@ -37,7 +38,7 @@ export class Anchors {
     readonly #moved = new Map<Anchor, boolean>();
     readonly #listeners = new Set<(threadIds: ReadonlySet<string>) => void>();
     #unreported = new Set<string>();
-    #reportedRight: boolean;
+    #reportedRight: string;
     #scheduled = false;
     #writing = false;
 
@@ -45,7 +46,7 @@ export class Anchors {
         const label = `part:${part}`;
         this.url = text.handle.url;
         this.#intervals = text.getIntervalCollection(label);
-        this.#reportedRight = this.writable;
+        this.#reportedRight = this.#right;
         for (const id of store.threadIds(this.url)) {
             this.#stale.add(id);
         }
@@ -69,6 +70,11 @@ export class Anchors {
 
     get writable(): boolean {
         return !this.container.disposed && this.container.canEdit(this.part);
+    }
+
+    /* What `canComment` depends on. The user of a document from a store may be unknown until it connects. */
+    get #right(): string {
+        return `${this.writable} ${this.container.user !== undefined}`;
     }
 
     get characters(): Characters {
@@ -240,10 +246,10 @@ export class Anchors {
         } finally {
             this.#scheduled = false;
         }
-        const [ids, { writable }] = [this.#unreported, this];
-        if (ids.size > 0 || writable !== this.#reportedRight) {
+        const [ids, right] = [this.#unreported, this.#right];
+        if (ids.size > 0 || right !== this.#reportedRight) {
             this.#unreported = new Set();
-            this.#reportedRight = writable;
+            this.#reportedRight = right;
             this.#listeners.forEach((listener) => listener(ids));
         }
     }

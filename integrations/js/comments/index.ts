@@ -7,7 +7,7 @@ import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Anchor } from "./following.js";
-import { addersOf, anchorsOf } from "./shared.js";
+import { addersOf, anchorsOf, authorIn } from "./shared.js";
 import { compareIds, firstOf, Store, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
 
@@ -48,7 +48,7 @@ export interface CommentsOptions {
     readonly container: CommentedContainer;
     /** An initial object, or a string behind a handle. */
     readonly text: SharedString;
-    /** The author of new comments. Without one, the threads can only be read. */
+    /** The author of new comments. By default the user of the access token, whose name also replaces an outdated one. */
     readonly user?: Author | undefined;
     /** The initial object that has the threads of all texts, a `SharedMap`. By default `comments`. */
     readonly part?: string | undefined;
@@ -93,7 +93,7 @@ function requireBody(body: string): string {
  */
 export class Comments {
     readonly #anchors: Anchors;
-    readonly #user: Author | undefined;
+    readonly #given: Author | undefined;
     #threads: readonly Thread[] = [];
     #version = -1;
 
@@ -106,10 +106,14 @@ export class Comments {
         if (user !== undefined && (typeof user?.id !== "string" || user.id === "" || typeof user.name !== "string")) {
             throw invalid(`user must have the strings id and name, was ${JSON.stringify(user)}`);
         }
-        this.#user = user && { id: user.id, name: user.name };
+        this.#given = user && { id: user.id, name: user.name };
         this.#anchors = open(options);
         anchorsOf.set(this, this.#anchors);
         addersOf.set(this, (range, body, prefix) => this.#add(range, body, prefix));
+    }
+
+    get #user(): Author | undefined {
+        return authorIn(this.#anchors.container, this.#given);
     }
 
     /** Whether there is a user, and the document accepts changes of the comments from this client. */
@@ -232,7 +236,7 @@ export class Comments {
 
     #author(): { author: string; name: string } {
         if (!this.#user || !this.canComment) {
-            throw refused(this.#user ? `this client may not edit "${this.#anchors.part}", or the document is closed` : "comments need the option user");
+            throw refused(this.#user ? `this client may not edit "${this.#anchors.part}", or the document is closed` : "comments need the option user, or a token with a user");
         }
         return { author: this.#user.id, name: this.#user.name };
     }

@@ -1,8 +1,18 @@
 import type { Anchors } from "./anchors.js";
 import type { TextRange } from "./characters.js";
+import type { Author } from "./index.js";
 
 /** The anchors of each `Comments`, for the highlights. They are not API. */
 export const anchorsOf = new WeakMap<object, Anchors>();
 
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
 export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string) => string>();
+
+/**
+ * Returns who writes comments and suggestions now. The service checks the name against the token, in which it can change.
+ *
+ * @param given the option `user`. It keeps its name if the token is another user's, or has no name but the id
+ */
+export function authorIn({ user }: { readonly user?: Author | undefined }, given: Author | undefined): Author | undefined {
+    return !given || (user?.id === given.id && user.name !== user.id) ? user : given;
+}

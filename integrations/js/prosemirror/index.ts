@@ -7,7 +7,7 @@ import { collaborativeText, initializeText, readOnlyCheck, type BindingOptions, 
 import { Policy, type ContentOptions } from "../internal/safe.js";
 import { suggesters } from "../internal/suggested.js";
 import type { Suggestions } from "../suggestions/index.js";
-import { baseOf } from "../suggestions/tags.js";
+import { acceptedOf, baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import { Connection, key, type PluginState } from "./connection.js";
 import { Mirror } from "./mirror.js";
@@ -156,11 +156,13 @@ export function toEditorPosition(state: EditorState, position: number): number |
 /**
  * Returns the document that an editor with a schema shows for a text, with all suggestions declined. It needs no DOM.
  *
- * @param options with `withSuggestions`, the document has both the suggested and the struck content, as in an editor
+ * @param options with `accepted`, the document is as if all were accepted. Otherwise, with `withSuggestions`, it has both the
+ *     suggested and the struck content, as in an editor
  */
-export function readDocument(text: Text, schema: Schema, options?: ContentOptions & { readonly withSuggestions?: boolean | undefined }): Node {
+export function readDocument(text: Text, schema: Schema,
+    options?: ContentOptions & { readonly withSuggestions?: boolean | undefined; readonly accepted?: boolean | undefined }): Node {
     const contents = collaborativeText(text).contents();
-    return new Mirror(schema, options?.withSuggestions ? contents : baseOf(contents), new Policy(options)).doc;
+    return new Mirror(schema, options?.accepted ? acceptedOf(contents) : options?.withSuggestions ? contents : baseOf(contents), new Policy(options)).doc;
 }
 
 /**

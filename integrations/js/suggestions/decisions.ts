@@ -18,7 +18,8 @@ export interface Decision {
  * It first names each suggestion on its characters. The service rejects that if the suggestion has changed meanwhile; otherwise
  * opposite decisions on a replacement would delete both the old and the new words.
  */
-export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, accept: boolean, factor = randomFactor()): Decision {
+export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, accept: boolean): Decision {
+    const factor = randomFactor();
     const tagged = new Map([...ids].map((id) => [id, [] as Span[]]));
     const spans = (contents as Span[]).map((span) => {
         const marks = marksOf(span.attributes).filter(({ tag }) => ids.has(tag.id));

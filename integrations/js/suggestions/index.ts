@@ -2,24 +2,27 @@
 
 import type { TextRange } from "../comments/characters.js";
 import type { Author, Comments, Thread } from "../comments/index.js";
+import { authorIn } from "../comments/shared.js";
 import { keepRaw } from "../internal/proxies.js";
 import { suggesters, type Suggester } from "../internal/suggested.js";
 import { all } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { decide } from "./decisions.js";
-import { Runs, runsOf, type Suggestion } from "./runs.js";
+import type { SuggestedFormat, SuggestedNode, Suggestion } from "./listing.js";
+import { Runs, runsOf } from "./runs.js";
 import { isFormattable } from "./tags.js";
 import { startThread, threadOf } from "./threads.js";
 import { translate } from "./translate.js";
 
-export { baseOf } from "./tags.js";
-export type { Author, Suggestion, TextRange };
+export { acceptedOf, baseOf } from "./tags.js";
+export type { Author, SuggestedFormat, SuggestedNode, Suggestion, TextRange };
 
 /** What suggestions need of a service document. */
 export interface SuggestedContainer {
     readonly initialObjects: object;
     readonly disposed: boolean;
+    readonly user?: Author | undefined;
     canEdit(part: string): boolean;
     canSuggest(part: string): boolean;
     edit(edits: () => void): void;
@@ -31,7 +34,7 @@ export interface SuggestionsOptions {
     readonly container: SuggestedContainer;
     /** An initial object, or a string behind a handle. */
     readonly text: SharedString;
-    /** The author of new suggestions, as in the access token. Without one, they can only be read and decided. */
+    /** The author of new suggestions. By default the user of the access token, whose name also replaces an outdated one. */
     readonly user?: Author | undefined;
     /** For a string behind a handle, the initial object that leads to it. The rights to that part apply. */
     readonly part?: string | undefined;
@@ -52,7 +55,7 @@ export class Suggestions {
     readonly #container: SuggestedContainer;
     readonly #string: SharedString;
     readonly #text: CollaborativeText;
-    readonly #user: Author | undefined;
+    readonly #given: Author | undefined;
     readonly #part: string | undefined;
     readonly #runs: Runs;
     readonly #editors: Suggester["editors"] = new Set();
@@ -79,7 +82,7 @@ export class Suggestions {
         this.#container = container;
         this.#string = text;
         this.#text = text.collaborative();
-        this.#user = user && { id: user.id, name: user.name };
+        this.#given = user && { id: user.id, name: user.name };
         this.#part = part ?? Object.entries(container.initialObjects).find(([, object]) => object === text)?.[0];
         this.#runs = texts.get(text) ?? new Runs(this.#text);
         texts.set(text, this.#runs);
@@ -91,6 +94,10 @@ export class Suggestions {
             translate: (edits) => (this.suggesting ? translate(this.#text, edits, this.#user!) : undefined),
             editors: this.#editors,
         });
+    }
+
+    get #user(): Author | undefined {
+        return authorIn(this.#container, this.#given);
     }
 
     #may(right: "canEdit" | "canSuggest"): boolean {
@@ -123,7 +130,7 @@ export class Suggestions {
             throw invalid(`suggesting must be a boolean, was ${String(suggesting)}`);
         }
         if (suggesting && !this.#user) {
-            throw refused("suggesting needs the option user");
+            throw refused("suggesting needs the option user, or a token with a user");
         }
         if (suggesting !== this.#suggesting) {
             this.#suggesting = suggesting;
@@ -186,7 +193,7 @@ export class Suggestions {
      */
     suggest(edits: readonly Edit[]): string {
         if (!this.canSuggest) {
-            throw refused(this.#user ? "this client may not suggest changes of the text, or the document is closed" : "suggesting needs the option user");
+            throw refused(this.#user ? "this client may not suggest changes of the text, or the document is closed" : "suggesting needs the option user, or a token with a user");
         }
         const key = edits.flatMap((edit) => Object.keys("attributes" in edit ? edit.attributes ?? {} : {})).find((each) => !isFormattable(each));
         if (key !== undefined) {

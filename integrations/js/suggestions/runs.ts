@@ -1,41 +1,26 @@
 // Where the suggestions of a text are. An edit moves the runs behind it, and only those that it touches are read again.
 
 import type { TextRange } from "../comments/characters.js";
-import { LINE_BREAK, MARKER, type Span } from "../internal/blocks.js";
+import type { Span } from "../internal/blocks.js";
 import { growthOf } from "../internal/edits.js";
 import { hasSuggestionKeys } from "../internal/suggested.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { same } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
-import { marksOf, wholeKey, type Mark } from "./tags.js";
+import { blockTextOf, MAX_BLOCK_TEXT, suggestionOf, type Listed, type Suggestion } from "./listing.js";
+import { marksOf } from "./tags.js";
 
 /* Each change moves all runs behind it. */
 const MAX_SEPARATE_CHANGES = 20;
 /* Engines limit the arguments of a call. */
 const MAX_ARGUMENTS = 1000;
 
-/** A suggestion at one moment. It is the same object until the suggestion changes. */
-export interface Suggestion {
-    readonly id: string;
-    readonly author: { readonly id: string; readonly name: string };
-    /** When it was begun, in milliseconds since 1970, by the clock of the author. */
-    readonly time: number;
-    /** The plain text that it adds, with a line feed for the end of each block. */
-    readonly inserted: string;
-    /** The same for what it removes. */
-    readonly deleted: string;
-    /** The stored attributes that it changes, such as `bold`, `$block` for the type of a block, or `$in` for its list or table. */
-    readonly formatted: readonly string[];
-}
-
 /** Characters with the same attributes, among them those of a suggestion. */
-export interface Run {
+export interface Run extends Listed {
     from: number;
     to: number;
     /** Undefined for a range that has changed, and has not been read since. */
     readonly span: Span | undefined;
-    /** The pending ones. */
-    readonly marks: readonly Mark[];
     /** Those of the marks, by id. */
     readonly entries: readonly Entry[];
 }
@@ -52,16 +37,6 @@ function startOf({ runs }: Entry): number {
     let start = Infinity;
     runs.forEach(({ from }) => (start = Math.min(start, from)));
     return start;
-}
-
-function snapshotOf({ id, runs }: Entry): Suggestion {
-    const marks = [...runs].sort((one, other) => one.from - other.from)
-        .flatMap((run) => run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, text: run.span!.insert })));
-    const plain = (kind: Mark["kind"]) => marks.map(({ mark, text }) => (mark.kind === kind ? text : "")).join("")
-        .replaceAll(MARKER, "").replaceAll(LINE_BREAK, "\n");
-    const keys = marks.flatMap(({ mark: { kind, changed } }) => (kind === "format" && wholeKey(changed) === changed ? [changed] : []));
-    const { author, name, time } = marks[0]!.mark.tag;
-    return { id, author: { id: author, name }, time, inserted: plain("insertion"), deleted: plain("deletion"), formatted: [...new Set(keys)].sort() };
 }
 
 export class Runs {
@@ -118,7 +93,7 @@ export class Runs {
         const changed = [...this.#changed];
         this.#changed.clear();
         for (const entry of changed.filter(({ runs }) => runs.size > 0)) {
-            const snapshot = snapshotOf(entry);
+            const snapshot = suggestionOf(entry.id, [...entry.runs].sort((one, other) => one.from - other.from));
             entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
         }
         if (!changed.every((entry) => this.#isInPlace(entry))) {
@@ -156,7 +131,12 @@ export class Runs {
             const growth = growthOf(edits);
             // Ordinary typing changes only the runs that it divides. Other edits also change those at their ends.
             const reach = length === 0 && this.#unread.size === 0 && !hasSuggestionKeys(edits) ? 0 : 1;
-            const [first, end] = [this.#search((run) => run.to + reach > at), this.#search((run) => run.from >= at + length + reach)];
+            const end = this.#search((run) => run.from >= at + length + reach);
+            let first = this.#search((run) => run.to + reach > at);
+            // The format of a block is listed with the words that follow it.
+            for (let i = first - 1; i >= 0 && runs[i]!.to + MAX_BLOCK_TEXT > at; i--) {
+                first = runs[i]!.blockText === undefined ? first : i;
+            }
             for (let i = end; i < runs.length; i++) {
                 runs[i]!.from += growth;
                 runs[i]!.to += growth;
@@ -203,7 +183,8 @@ export class Runs {
                 this.#entries.set(id, entry);
                 return entry;
             });
-            return all.length > 0 ? [{ from: position - span.insert.length, to: position, span, marks, entries }] : [];
+            const blockText = blockTextOf(this.text, position, span, marks);
+            return all.length > 0 ? [{ from: position - span.insert.length, to: position, span, marks, entries, blockText }] : [];
         });
     }
 

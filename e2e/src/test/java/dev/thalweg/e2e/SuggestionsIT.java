@@ -53,7 +53,7 @@ class SuggestionsIT {
     final TestBrowser browser = new TestBrowser();
 
     @ParameterizedTest
-    @ValueSource(strings = {"suggestions", "suggestions-random"})
+    @ValueSource(strings = {"suggestions", "suggestions-review", "suggestions-random"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }

@@ -2,18 +2,13 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.TrackedText.Stamp;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Finds the pending suggestions in stored contents. */
 final class PendingSuggestions {
@@ -40,22 +35,12 @@ final class PendingSuggestions {
             return new Stamp(SuggestionKeys.author(tag), Attributes.string(tag, "name", ""), time(), id());
         }
 
-        private Instant time() {
+        Instant time() {
             return Instant.ofEpochMilli(tag.get("time") instanceof JsonNumber time ? (long) time.value() : 0);
         }
     }
 
-    private final Tagged first;
-    private final int from;
-    private int to;
-    private final StringBuilder inserted = new StringBuilder();
-    private final StringBuilder deleted = new StringBuilder();
-    private final Set<String> formatted = new TreeSet<>();
-
-    private PendingSuggestions(Tagged first, int from) {
-        this.first = first;
-        this.from = from;
-    }
+    private PendingSuggestions() {}
 
     /** Returns the tags of a character, sorted by id. */
     static List<Tagged> of(JsonObject stored) {
@@ -68,37 +53,6 @@ final class PendingSuggestions {
         }
         all.sort(Comparator.comparing(Tagged::id).thenComparing(Tagged::key));
         return all;
-    }
-
-    static List<Suggestion> list(List<TextEdit> contents) {
-        Map<String, PendingSuggestions> byId = new LinkedHashMap<>();
-        int position = 0;
-        for (TextEdit edit : contents) {
-            TextEdit.Insert piece = (TextEdit.Insert) edit;
-            int start = position;
-            position += piece.text().length();
-            for (Tagged tagged : of(piece.attributes())) {
-                byId.computeIfAbsent(tagged.id(), id -> new PendingSuggestions(tagged, start))
-                        .add(tagged, piece.text(), position);
-            }
-        }
-        return byId.values().stream().map(PendingSuggestions::build).toList();
-    }
-
-    private void add(Tagged tagged, String text, int end) {
-        to = end;
-        if (tagged.inserts() || tagged.deletes()) {
-            (tagged.inserts() ? inserted : deleted)
-                    .append(text.replace(Schema.MARKER, "").replace(Schema.LINE_BREAK, "\n"));
-        } else if (!Parts.isPartName(tagged.attribute())) {
-            formatted.add(tagged.attribute());
-        }
-    }
-
-    private Suggestion build() {
-        Stamp stamp = first.stamp();
-        return new Suggestion(first.id(), new Author(stamp.id(), stamp.name()), first.time(), from, to,
-                inserted.toString(), deleted.toString(), List.copyOf(formatted));
     }
 
     /** Returns the base with the suggestions as changes. An insertion counts before a deletion, and that before a format. */

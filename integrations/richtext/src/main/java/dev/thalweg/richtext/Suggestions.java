@@ -24,9 +24,9 @@ public final class Suggestions {
      * {@link RichTexts} and {@link RichTextFormat}. All that one {@link MarkdownAppender} writes is one suggestion.
      *
      * <p>The view shows the base together with what has been suggested through this view. A change that the author has
-     * already suggested is not stored again. A change that deletes or formats the same characters as an earlier
-     * suggestion of the author replaces that suggestion. The view does not support {@code subscribe}; listen to the
-     * string instead.
+     * already suggested is not stored again. A change replaces an earlier suggestion of the author if it deletes or
+     * formats the same characters, or inserts mostly the same words at the same place. The view does not support
+     * {@code subscribe}; listen to the string instead.
      *
      * @param author the user of the client's token
      * @throws IllegalArgumentException if the id of the author is empty
@@ -38,9 +38,17 @@ public final class Suggestions {
         return new SuggestingText(author, text);
     }
 
+    /**
+     * Returns a read-only view of a text as if all its suggestions were accepted. Export it with {@link RichTexts} or
+     * {@link RichTextFormat}. It does not support {@code subscribe}.
+     */
+    public static CollaborativeText accepted(SharedString text) {
+        return new AcceptedText(text.collaborative());
+    }
+
     /** Returns the pending suggestions in the order of the text. */
     public static List<Suggestion> list(SharedString text) {
-        return PendingSuggestions.list(text.collaborative().contents());
+        return ListedSuggestion.list(text.collaborative().contents());
     }
 
     /**

@@ -128,6 +128,18 @@ class RandomSuggestionsTest {
     }
 
     @Test
+    void theAcceptedViewShowsTheResultOfAcceptingEverything() {
+        forSeeds(test -> {
+            for (int round = 0; round < 3; round++) {
+                test.suggest();
+            }
+            List<TextEdit> shown = Suggestions.accepted(test.string).contents();
+            test.decideInRandomOrder(true);
+            assertThat(test.text.contents()).isEqualTo(shown);
+        });
+    }
+
+    @Test
     void decliningEverythingGivesTheOriginal() {
         forSeeds(test -> {
             for (int round = 0; round < 4; round++) {

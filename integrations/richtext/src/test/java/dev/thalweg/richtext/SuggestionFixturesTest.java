@@ -1,9 +1,11 @@
 package dev.thalweg.richtext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -13,6 +15,7 @@ import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,8 +63,44 @@ class SuggestionFixturesTest {
                         .put("name", suggestion.author().name()).build())
                 .put("time", suggestion.time().toEpochMilli()).put("from", suggestion.from())
                 .put("to", suggestion.to()).put("inserted", suggestion.inserted()).put("deleted", suggestion.deleted())
-                .put("formatted", new JsonArray(suggestion.formatted().stream().<JsonValue>map(JsonValue::of).toList()))
+                .put("formatted", JsonArray.ofStrings(suggestion.formatted()))
+                .put("insertedNodes", toJson(suggestion.insertedNodes()))
+                .put("deletedNodes", toJson(suggestion.deletedNodes()))
+                .put("formats", new JsonArray(suggestion.formats().stream()
+                        .<JsonValue>map(format -> JsonObject.builder().put("key", format.key())
+                                .put("before", format.before()).put("after", format.after())
+                                .put("text", format.text()).build())
+                        .toList()))
                 .build();
+    }
+
+    private static JsonValue toJson(List<Suggestion.Node> nodes) {
+        return new JsonArray(nodes.stream()
+                .<JsonValue>map(node -> JsonObject.builder().put("type", node.type()).put("text", node.text())
+                        .put("attributes", node.attributes()).put("marks", node.marks())
+                        .put("containers", JsonArray.ofStrings(node.containers())).build())
+                .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void theAcceptedViewHasAllSuggestionsAndIsReadOnly(JsonObject fixture) throws ProtocolException {
+        CollaborativeText view = Suggestions.accepted(store(fixture).backend());
+        assertThat(view.contents()).isEqualTo(ReadingTest.contents(fixture.array("accepted")));
+        assertThatIllegalStateException().isThrownBy(() -> RichTexts.setMarkdown(view, "oak"));
+        assertThatIllegalStateException().isThrownBy(() -> RichTexts.append(view));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fixtures")
+    void decisionsHaveTheirChecksums(JsonObject fixture) throws ProtocolException {
+        List<TextEdit> contents = store(fixture).backend().collaborative().contents();
+        JsonObject checksums = fixture.object("checksums");
+        for (String id : Attributes.names(checksums)) {
+            int factor = (int) ((JsonNumber) checksums.array(id).get(0)).value();
+            assertThat(Decision.decided(contents, Set.of(id), factor).get(id).get("checksum"))
+                    .isEqualTo(checksums.get(id));
+        }
     }
 
     @ParameterizedTest

@@ -1,0 +1,53 @@
+// What an editor sees of suggestions, and that a decision covers just that.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { setBlockType, splitBlock, toggleMark } from "@tiptap/pm/commands";
+import { readDocument } from "thalweg/prosemirror";
+import { checksumOf } from "./node_modules/thalweg/suggestions/checksum.js";
+import { bold, doc, h, p, schema } from "./documents.mjs";
+import { assertDocument } from "./replicas.mjs";
+import { openSuggested } from "./suggested.mjs";
+
+const MENU = doc("Soup of the day", "Plum tart");
+const FIXTURES = JSON.parse(readFileSync(new URL("../../integrations/richtext/src/test/resources/suggestions.json", import.meta.url)));
+
+const { marks, nodes } = schema;
+
+async function open(t) {
+    const { editors: [ada, reviewer], exchange, settle } = await openSuggested(t, ["ada", "reviewer"], MENU);
+    return { ada, reviewer, exchange, settle };
+}
+
+test("checksums are those of the fixtures", () => {
+    for (const { name, contents, checksums } of FIXTURES) {
+        for (const [id, expected] of Object.entries(checksums)) {
+            const tagged = contents.filter(({ attributes = {} }) => Object.values(attributes).some((value) => value.id === id));
+            assert.deepEqual(checksumOf(id, tagged, expected[0]), expected, name);
+        }
+    }
+});
+
+test("the format of a block is listed with its present words", async (t) => {
+    const { ada, reviewer, settle } = await open(t);
+    const words = () => ada.suggestions.list()[0].formats.map(({ key, text }) => `${key}: ${text}`).at(-1);
+    reviewer.at("|Soup").run(setBlockType(nodes.heading, { level: 2 }));
+    await settle();
+    assert.equal(words(), "$block: Soup of the day");
+    ada.at("|day|").type("week");
+    assert.equal(words(), "$block: Soup of the week");
+    const list = ada.suggestions.list();
+    ada.at("|Plum").type("A ");
+    assert.equal(ada.suggestions.list(), list);
+    ada.at("Soup| of").run(splitBlock);
+    assert.equal(words(), "$block: Soup");
+    await settle();
+});
+
+test("a text can be exported as if all were accepted", async (t) => {
+    const { ada, reviewer, settle } = await open(t);
+    reviewer.at("|Plum|").type("Pear").at("|tart|").run(toggleMark(marks.bold)).at("|Soup").run(setBlockType(nodes.heading, { level: 2 }));
+    await settle();
+    assertDocument(readDocument(ada.text, schema, { accepted: true }), doc(h(2, "Soup of the day"), p("Pear ", bold("tart"))));
+    assertDocument(readDocument(ada.text, schema), MENU);
+});
