@@ -67,6 +67,8 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
     }, [text, comments, suggestions]);
+    // The replies to a suggestion are shown with it while it is pending.
+    const replies = new Set(list.map(({ id }) => suggestions.thread(id, comments)));
     return <div className="details">
         <div className="description">
             {canSuggest && <div role="group" aria-label="Format">
@@ -82,8 +84,8 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
             <EditorContent editor={editor} />
         </div>
         <div className="review">
-            <SuggestionList {...{ editor, suggestions, list, canEdit }} selected={selectedSuggestions} />
-            <CommentList {...{ editor, comments, threads, canComment, selected, name }} />
+            <SuggestionList {...{ editor, suggestions, list, canEdit, comments, canComment, name }} selected={selectedSuggestions} />
+            <CommentList {...{ editor, comments, canComment, selected, name }} threads={threads.filter((thread) => !replies.has(thread))} />
         </div>
         <div>{children}</div>
     </div>;

@@ -57,7 +57,7 @@ function ThreadView({ thread, selected, ...props }: Props & { thread: Thread; se
     </article>;
 }
 
-function CommentView({ comments, canComment, name, thread, comment }: Props & { thread: string; comment: Comment }) {
+export function CommentView({ comments, canComment, name, thread, comment }: Props & { thread: string; comment: Comment }) {
     const [editing, setEditing] = useState(false);
     function save({ body }: Record<string, string>) {
         comments.edit(thread, comment.id, body);
@@ -75,7 +75,7 @@ function CommentView({ comments, canComment, name, thread, comment }: Props & { 
 }
 
 /** The text of a comment. Enter sends it, and Shift+Enter begins a new line. */
-function Body({ label, text, onInput }: { label: string; text?: string; onInput?: (text: string) => void }) {
+export function Body({ label, text, onInput }: { label: string; text?: string; onInput?: (text: string) => void }) {
     function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>) {
         if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
         event.preventDefault();

@@ -289,13 +289,22 @@ class BoardSampleIT {
         }
         assertThat(button(guest, "Accept")).hasCount(0);
         assertThat(button(guest, "Decline")).hasCount(1);
+        discussSuggestions();
         check(editor, "suggestions");
         check(guest, "suggestions-phone");
+        guest.getByLabel("Reply to the suggestion").last().fill("When?");
         button(editor, "Decline").last().click();
+        assertThat(guest.getByText("This suggestion is no longer pending.")).isVisible();
+        assertThat(guest.getByLabel("Reply to the suggestion").last()).hasValue("When?");
+        guest.getByLabel("Reply to the suggestion").last().fill("");
         button(editor, "Accept").click();
         assertThat(guest.getByLabel("Suggestions")).hasCount(0);
         assertThat(guest.getByLabel("Description")).containsText("Sign the checksums.");
         assertThat(guest.getByLabel("Description")).not().containsText(Pattern.compile("Publish|Soon"));
+        // The replies stay as a thread.
+        assertThat(guest.locator(".thread .comment p")).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
+        button(guest, "Resolve").click();
+        acceptAllFormats();
         button(editor, "Close").click();
         button(guest, "Close").click();
         button(owner, "Share").click();
@@ -304,11 +313,44 @@ class BoardSampleIT {
         assertThat(guest.getByLabel("Status")).hasText("Comments only");
     }
 
+    private void discussSuggestions() {
+        enter(editor.getByLabel("Reply to the suggestion").first(), "Why <b>sign</b>?");
+        assertThat(guest.locator(".suggestions .comment p")).hasText("Why <b>sign</b>?");
+        guest.getByLabel("Reply to the suggestion").first().pressSequentially("It is safer.\n");
+        editor.reload();
+        assertThat(editor.locator(".suggestions .comment p")).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
+        assertThat(editor.locator(".thread")).hasCount(0);
+        select(editor, 15, 15);
+        for (String step : List.of("Next Replace", "Next Add", "Next Replace", "Previous Add")) {
+            button(editor, step.split(" ")[0]).press("Enter");
+            assertThat(editor.locator(".suggestions .selected .change")).containsText(step.split(" ")[1]);
+        }
+    }
+
+    private void acceptAllFormats() throws IOException {
+        select(guest, 1, 5);
+        guest.keyboard().press("Control+b");
+        select(guest, 6, 9);
+        guest.getByLabel("Description").evaluate("(element) => { element.editor.commands.setLink({ href: '/keys' }); }");
+        button(guest, "Heading").click();
+        assertThat(editor.locator(".change > span")).containsText(new String[] {"Sign the checksums. level: none → 2",
+                "Sign the checksums. type: paragraph → heading", "Sign Add bold", "the link: none → /keys"});
+        assertThat(button(guest, "Accept all")).hasCount(0);
+        check(editor, "suggested-formats");
+        button(editor, "Accept all").click();
+        assertThat(guest.getByLabel("Suggestions")).hasCount(0);
+        assertThat(guest.getByLabel("Description").locator("h2 a")).hasAttribute("href", "/keys");
+    }
+
     /** Selects positions of the open description, and types. */
     private static void typeOver(Page page, int from, int to, String text) {
+        select(page, from, to);
+        page.keyboard().type(text);
+    }
+
+    private static void select(Page page, int from, int to) {
         page.getByLabel("Description").evaluate("(element, [from, to]) => { element.editor.view.focus();"
                 + " element.editor.commands.setTextSelection({ from, to }); }", List.of(from, to));
-        page.keyboard().type(text);
     }
 
     private void restoreAVersion() throws IOException {
