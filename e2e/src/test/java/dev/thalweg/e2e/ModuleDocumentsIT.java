@@ -96,6 +96,15 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void fluidsClientAndTheReleasedOneEditWhatIsUndone(@TempDir Path folder) throws Exception {
+        NpmProject.install("e2e/stock");
+        String port = String.valueOf(URI.create(browser.server().address("")).getPort());
+        assertThat(ProcessCommand.of("node", "e2e/stock/undo.mjs", "web/target/module/thalweg-full.js",
+                ReleasedClient.unpack(folder).toString(), port).folder(ROOT).run().lines())
+                .containsExactly("cancelled", "named", "restored");
+    }
+
+    @Test
     void bothTextsHaveOneInterface(@TempDir Path folder) throws Exception {
         assertThat(run("collaborative.mjs", "thalweg-full.js", folder.toString())).containsExactly("SharedString",
                 "TextDocument", "store");

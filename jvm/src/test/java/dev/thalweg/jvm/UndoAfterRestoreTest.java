@@ -185,11 +185,11 @@ class UndoAfterRestoreTest {
     }
 
     @Test
-    void twoEditedCopiesStayWithDifferentIdentifiers() {
+    void theEditsOfTwoCopiesMeetInOneNode() {
         undoOfflineDuringRestore(plan -> plan.jobs().get(0).set("title", TreeContent.of("hers")),
                 plan -> plan.jobs().get(0).set("title", TreeContent.of("his")));
-        assertThat(ids()).hasSize(3).doesNotHaveDuplicates().contains("pears");
-        assertThat(this.<List<String>>read(plan -> plan.values("title"))).containsOnly("hers", "his", "plums");
+        assertThat(ids()).containsExactly("pears", "plums");
+        assertThat(this.<List<String>>read(plan -> plan.values("title"))).containsExactly("hers", "plums");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -161,14 +162,14 @@ class UndoDuringRestoreTest {
     }
 
     @Test
-    void aBlockThatHasChangedSinceThePointIsTheSameAndANewOneStays() {
+    void whatThePointLacksStaysInItsPlace() {
         edit(paul, recipe -> {
             recipe.type("[|Chop", "Peel, ");
             recipe.type("onions|", " finely][Stir");
         });
         edit(noor, recipe -> recipe.delete("[Peel, Chop two onions finely][Stir][Serve]"));
         undoOffline(recipe -> recipe.type("two |", "red "), recipe -> {});
-        assertThat(read(Recipe::steps)).isEqualTo("[Soak the beans][Chop two red onions][Stir][Serve]");
+        assertThat(read(Recipe::steps)).isEqualTo("[Soak the beans][Peel, Chop two red onions finely][Stir][Serve]");
     }
 
     @Test
@@ -218,12 +219,15 @@ class UndoDuringRestoreTest {
     }
 
     @Test
-    void theEditedOneOfTwoEqualElementsStays() {
+    void anEditedElementWithoutAnIdentifierStaysAndItsAuthorIsTold() {
+        List<String> told = new CopyOnWriteArrayList<>();
+        noor.onReturnedWork(work -> work.edits().forEach(edit -> told.add(edit.reason())));
         edit(noor, recipe -> recipe.list().remove(0, 3));
         undoOffline(recipe -> recipe.list().get(0).set("size", TreeContent.of("hers")), recipe -> {
             recipe.list().get(2).set("size", TreeContent.of("his"));
         });
-        assertThat(read(Recipe::tools)).isEqualTo("[{pot,hers},spoon,{pan,his}]");
+        assertThat(read(Recipe::tools)).isEqualTo("[{pot,big},spoon,{pan,his},{pot,hers}]");
+        assertThat(told).containsExactly("Another user may have brought back the same content as this undo");
     }
 
     @ParameterizedTest
@@ -348,6 +352,60 @@ class UndoDuringRestoreTest {
         edit(noor, recipe -> recipe.delete("[]"));
         undoOffline(recipe -> {}, recipe -> {});
         assertThat(read(Recipe::steps)).isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoredTextThatAThirdUserRemovesAndBringsBackIsThereOnce(boolean between) {
+        edit(noor, recipe -> recipe.delete("two "));
+        noor.disconnect();
+        noor.undo();
+        service.client("Rita").restore(ID, point).join();
+        settle();
+        edit(paul, recipe -> recipe.delete("two "));
+        if (between) {
+            noor.connect();
+            settle();
+        }
+        paul.undo();
+        settle();
+        noor.connect();
+
+        assertThat(read(Recipe::steps)).isEqualTo(TEXT);
+    }
+
+    @Test
+    void twoDevicesUndoARestoreOnce() {
+        SharedDocument<Recipe> phone = service.client("Noor").open(ID, Recipe.TYPE).join();
+        edit(paul, recipe -> {
+            recipe.type("two |", "red ");
+            recipe.addRow(1, "leek 1 pc");
+            recipe.guests.increment(5);
+        });
+        List<Object> before = read(Recipe::all);
+        noorClient.restore(ID, point).join();
+        settle();
+        noor.disconnect();
+        assertThat(List.of(noor.undo(), phone.undo())).containsOnly(true);
+        settle();
+        noor.connect();
+
+        assertThat(read(Recipe::all)).isEqualTo(before);
+    }
+
+    @Test
+    void aRemovalAndItsUndoInADraftCancelOut() {
+        var draft = noorClient.draft(ID, Recipe.TYPE).join();
+        draft.edit(UndoDuringRestoreTest::removeFromEach);
+        draft.undo();
+        edit(paul, recipe -> {
+            recipe.type("two |", "red ");
+            recipe.table.setCell(1, 1, JsonValue.of("6"));
+        });
+        List<Object> expected = read(Recipe::all);
+        draft.merge().join();
+
+        assertThat(read(Recipe::all)).isEqualTo(expected);
     }
 
     @Test

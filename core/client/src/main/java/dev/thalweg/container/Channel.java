@@ -366,7 +366,10 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         int undoes = restores.undoes;
         // Listeners run afterwards, and their edits are no undos.
         restores.undoes = 0;
-        container.submissions.submit(new PendingOp.Edit(this, operation, envelope(contents), undoes));
+        // The other data structures with undos write their own marks.
+        JsonValue marked = undoes > 0 && operation.repeatable(false) && contents instanceof JsonObject json
+                ? json.with(Restores.UNDOES, JsonValue.of(undoes)) : contents;
+        container.submissions.submit(new PendingOp.Edit(this, operation, envelope(marked), undoes));
     }
 
     @Override
@@ -489,6 +492,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
                 container.restores.receiving(object, context);
             }
             object.driver().process(contents, context, own);
+            container.restores.report(this, object);
         } catch (ProtocolException e) {
             quarantine(context.sequenceNumber(), e);
         } catch (Throwable e) {

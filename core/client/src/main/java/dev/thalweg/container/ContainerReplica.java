@@ -40,6 +40,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     private final ContainerSize measured;
     private final Unconnected surroundings;
     private final ReplicaChecks checks;
+    private final RecentCopies copies;
     private final long maxBytes;
     private final List<Observer> observers = new ArrayList<>();
     private final Map<Class<?>, Object> companions = new HashMap<>();
@@ -62,6 +63,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         base = SummaryBase.of(source.summary());
         measured = new ContainerSize(this, maxBytes);
         checks = new ReplicaChecks(container, source.sessionUsers());
+        copies = new RecentCopies(container, base.sequenceNumber());
         garbage = new Garbage(container, tree, base.sequenceNumber());
         observers.add(garbage);
         container.inbound.interceptor = this;
@@ -198,6 +200,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             return;
         }
         note(checks.before(operation));
+        copies.applied(operation);
         for (Observer observer : observers) {
             observer.before(operation);
         }
@@ -298,6 +301,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                         for (MessageDecoder.Envelope envelope : several.envelopes()) {
                             Operation operation = operation(envelope, message.sequenceNumber(), clientId);
                             operations.add(operation);
+                            problem = worse(problem, copies.check(operation, message.referenceSequenceNumber()));
                             String removed = garbage.refusal(operation);
                             problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
                         }

@@ -38,8 +38,6 @@ final class DraftMerge {
     private int storedAt;
     private boolean sent;
     private boolean blocked;
-    /* Whether the draft is stored, and only the removal of what it has doubled is pending. */
-    private boolean repairing;
 
     DraftMerge(Container container, DraftService service, int point, boolean conditional, Outcome<Integer> outcome) {
         this.container = container;
@@ -178,10 +176,7 @@ final class DraftMerge {
         if (!running() || blocked) {
             return;
         }
-        if (nothingPending() && connected && container.restores.isWaiting()) {
-            repair();
-        }
-        if (nothingPending() && (connected || storedAt > 0 && !container.restores.isWaiting())) {
+        if (nothingPending() && (connected || storedAt > 0)) {
             Failure obstacle = obstacle();
             if (obstacle == null) {
                 succeed();
@@ -194,18 +189,6 @@ final class DraftMerge {
         }
     }
 
-    /* Both the draft and a restore since its point can have brought back the same content. */
-    private void repair() {
-        repairing = lostEdit() == null;
-        container.merging = false;
-        try {
-            container.restores.caughtUp();
-            container.flush();
-        } finally {
-            container.merging = true;
-        }
-    }
-
     /* Whether a connection that has sent the batch may still get it stored. */
     private boolean undecided() {
         String sender = pending.inFlightOn();
@@ -214,9 +197,7 @@ final class DraftMerge {
 
     /** Called when the service has rejected the batch. */
     void rejected(Rejection rejection) {
-        if (repairing) {
-            fail(RejectedEdits.failure(rejection.reason()));
-        } else if (conditional && DraftClients.CHANGED_CODE.equals(rejection.code())) {
+        if (conditional && DraftClients.CHANGED_CODE.equals(rejection.code())) {
             fail(changed());
         } else if (Rejection.TOO_LARGE.equals(rejection.code())) {
             fail(Failure.permanent(Nacks.TOO_LARGE, "the draft is too large: " + rejection.reason()));
@@ -239,9 +220,7 @@ final class DraftMerge {
 
     /** Ends the merge with a failure, unless it has ended. */
     void fail(Failure failure) {
-        if (running() && repairing) {
-            succeed();
-        } else if (running()) {
+        if (running()) {
             stop();
             report(failure);
         }

@@ -2,12 +2,11 @@ package dev.thalweg.container;
 
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.protocol.Client;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,18 +16,14 @@ final class IncomingRestores {
     @Nullable
     String userId;
     private final Container container;
-    private final List<Runnable> waiting = new ArrayList<>();
-    private final Listener<Runnable> whenCaughtUp;
     private boolean wasCaughtUp;
 
     IncomingRestores(Container container) {
         this.container = container;
-        whenCaughtUp = task -> container.inbound.afterMessage(() -> run(task));
     }
 
     /** Called before an operation of another client is applied. */
     void receiving(SharedObject<?, ?> object, OperationContext context) {
-        ChannelDriver.restores(object).whenCaughtUp = whenCaughtUp;
         Quorum.Member sender = container.quorum.member(context.clientId());
         if (sender != null && RestoreClient.is(sender.client())) {
             container.submissions.returns.restoring();
@@ -39,25 +34,28 @@ final class IncomingRestores {
     /** Called when the container has caught up, and has resubmitted its pending edits. */
     void caughtUp() {
         wasCaughtUp = true;
-        List<Runnable> due = new ArrayList<>(waiting);
-        waiting.clear();
-        due.forEach(this::run);
     }
 
-    /** Returns whether a repair waits for {@link #caughtUp}. */
-    boolean isWaiting() {
-        return !waiting.isEmpty();
-    }
-
-    private void run(Runnable task) {
-        if (container.connectionState() != ConnectionState.CONNECTED || !container.writable()) {
-            waiting.add(task);
-            return;
+    /** See {@link Restores#reconciliation}. Must be called while the tasks of listeners are delayed. */
+    boolean reconcile() {
+        boolean changed = false;
+        for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
+            SharedObject<?, ?> object = channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object()
+                    : null;
+            if (object != null) {
+                changed |= ChannelDriver.restores(object).reconciliation.getAsBoolean();
+                report(channel, object);
+            }
         }
-        try {
-            task.run();
-        } catch (RuntimeException e) {
-            container.events.failed(e);
+        return changed;
+    }
+
+    /** Tells the application if an undo may have doubled content of a channel. */
+    void report(Channel channel, SharedObject<?, ?> object) {
+        Restores restores = ChannelDriver.restores(object);
+        if (restores.doubled) {
+            restores.doubled = false;
+            container.inbound.afterMessage(() -> container.submissions.returns.doubled(channel));
         }
     }
 
@@ -83,11 +81,6 @@ final class IncomingRestores {
         public boolean isSameUser(String clientId) {
             Quorum.Member other = container.quorum.member(clientId);
             return other != null && other.client().userId().equals(userId);
-        }
-
-        @Override
-        public void whenCaughtUp(Runnable task) {
-            whenCaughtUp.on(task);
         }
     }
 }

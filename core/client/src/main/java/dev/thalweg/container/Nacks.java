@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Nacks {
     static final int TOO_LARGE = 413;
+    /** Why the service defers an undo or a restore that only has to be rebased. */
+    static final String OUTDATED = "Another client has removed or brought back content meanwhile";
 
     private final Container container;
     private final Connection connection;
@@ -70,7 +72,9 @@ final class Nacks {
             return;
         }
         connection.refreshToken |= worst.code() == 403;
-        if (worst.type() == Nack.Type.THROTTLING) {
+        if (worst.message().equals(OUTDATED)) {
+            connection.reconnect(failure(worst, wait), 0);
+        } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));
             connection.deferrals.deferred(worst.message());
         } else {

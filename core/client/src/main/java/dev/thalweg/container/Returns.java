@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.json.JsonNull;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Returns {
     static final String DELETED = "Another user has deleted the place of this edit";
+    static final String DOUBLED = "Another user may have brought back the same content as this undo";
 
     /** Copies states and takes care of them. A container has one if it has a store or a listener. */
     interface Keeper {
@@ -159,6 +162,20 @@ final class Returns {
         end();
         run = begun;
         keeping.began(begun.state);
+    }
+
+    /** Reports that a channel may have the content of an undo twice. */
+    @SuppressWarnings("NullAway") // A keeper without a store takes null for the present state.
+    void doubled(Channel channel) {
+        if (watches()) {
+            // Without a channel, it would rebase the pending batches, which may be on their way.
+            Map<Channel, EarlierView> before = new HashMap<>();
+            if (container.store == null) {
+                before.put(channel, null);
+            }
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, DOUBLED), () -> true, before);
+            endIfDecided();
+        }
     }
 
     /** Called when an operation of this client has been sequenced. */

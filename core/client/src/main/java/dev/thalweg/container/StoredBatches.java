@@ -117,6 +117,13 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
 
     @Override
     public boolean prepare() {
+        // A removal and its undo that have cancelled out are withdrawn from their batches.
+        container.flush();
+        container.inbound.withDelayedTasks(() -> {
+            if (container.restores.reconcile()) {
+                withdrawn(null);
+            }
+        });
         return unstoredWithdrawals == 0 && blobs.prepare();
     }
 

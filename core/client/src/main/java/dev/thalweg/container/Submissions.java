@@ -357,6 +357,7 @@ final class Submissions implements BatchOrder {
         if (container.store != null) {
             container.store.resubmit();
         } else {
+            var unused = container.restores.reconcile();
             transmitAll(rebase());
         }
         notifyIfSaved();

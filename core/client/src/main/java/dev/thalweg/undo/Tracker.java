@@ -136,9 +136,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         nextEdit = null;
         boolean reverting = edit != null || manager.applying != null;
         if (edit == null) {
-            edit = restores.repairing ? new PendingEdit() : record(operation);
+            edit = record(operation);
         }
-        restores.repairing = false;
         if (edit.part == null) {
             edit.part = manager.applying;
         }

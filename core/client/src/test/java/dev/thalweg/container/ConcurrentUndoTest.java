@@ -98,6 +98,42 @@ class ConcurrentUndoTest {
         assertSettlesAs("abcde");
     }
 
+    private static void writeBetween(Container container, int position, String letter) {
+        get(container, SharedString.TYPE).insertText(position, letter);
+        get(container, SharedMatrix.TYPE).insertRows(position, 1);
+        get(container, SharedMatrix.TYPE).setCell(position, 0, JsonValue.of(letter));
+    }
+
+    private static void replace(Container container, int position, String letter) {
+        get(container, SharedString.TYPE).replaceText(position, position + 1, letter);
+        get(container, SharedMatrix.TYPE).setCell(position, 0, JsonValue.of(letter));
+    }
+
+    @Test
+    void anUnsentRemovalAndItsUndoCancelOut() {
+        remove(second, 0, 5);
+        secondUndo.undoOperation();
+        writeBetween(second, 1, "y");
+        replace(second, 5, "E");
+        writeBetween(first, 3, "x");
+        replace(first, 1, "B");
+        reconnect();
+
+        assertSettlesAs("ayBcxdE");
+    }
+
+    @Test
+    void pendingEditsOfAnOriginalGoToItsCopy() {
+        writeBetween(second, 2, "y");
+        replace(second, 3, "C");
+        remove(first, 1, 4);
+        rig.service.settle();
+        firstUndo.undoOperation();
+        reconnect();
+
+        assertSettlesAs("abyCde");
+    }
+
     @Test
     void theFirstUndoesLater() {
         remove(first, 2, 3);

@@ -47,6 +47,7 @@ public sealed interface Decision {
                 : problem.reason().substring(0, maxLength) + "…";
         return switch (problem.kind()) {
             case UNKNOWN -> ACCEPT;
+            case OUTDATED -> new Defer(reason, 0);
             // A correct client can cause these two by reconnecting, so it must not withdraw the batch.
             case FOREIGN -> new Defer(reason, 5);
             case DUPLICATE -> new Duplicate(reason);

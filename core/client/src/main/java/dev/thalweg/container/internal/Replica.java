@@ -110,6 +110,8 @@ public interface Replica {
         public enum Kind {
             /** Other clients may understand it. The replica has ignored that part, as Thalweg's clients do. */
             UNKNOWN,
+            /** It may bring back content that is back already, which its author can tell when it has caught up. */
+            OUTDATED,
             /** It uses an id session or a batch id of another user who is connected. */
             FOREIGN,
             /** A recent batch has the same id. */

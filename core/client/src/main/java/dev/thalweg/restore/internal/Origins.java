@@ -1,84 +1,57 @@
 package dev.thalweg.restore.internal;
 
-import java.util.ArrayList;
+import dev.thalweg.dds.sequence.internal.Original;
+import dev.thalweg.dds.sequence.internal.Survivors.Range;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the edits of a sequence, and knows the earlier position of each of its elements: characters, rows or columns.
- * The cost of an edit depends on its distance from the previous one.
- */
+/** The characters, rows or columns of an earlier state that still exist or are back, and the names of the others. */
 final class Origins {
-    /** @param earlier the position of its first element, or {@link Alignment#NONE} if they were inserted later */
-    private record Run(int earlier, int count) {}
+    /** Those without a log. */
+    static final Origins UNKNOWN = new Origins(List.of());
 
-    private final List<Run> runs = new ArrayList<>();
-    /* The run at which the last edit ended, and its present position. */
-    private int index;
-    private int position;
+    final Lines kept = new Lines();
+    private final TreeMap<Integer, Range> removed = new TreeMap<>();
 
-    /** Begins in a state with a number of elements, of which some are earlier ones. */
-    Origins(Lines kept, int size) {
-        int end = 0;
-        for (Lines.Run run : kept.runs()) {
-            append(Alignment.NONE, run.present() - end);
-            append(run.earlier(), run.count());
-            end = run.present() + run.count();
+    Origins(List<Range> ranges) {
+        // A copy need not be where its original was. It only counts if it is in order.
+        int[] limits = new int[ranges.size()];
+        for (int i = ranges.size() - 1, limit = Integer.MAX_VALUE; i >= 0; i--) {
+            limits[i] = limit;
+            limit = ranges.get(i).copied() || ranges.get(i).present() < 0 ? limit : ranges.get(i).present();
         }
-        append(Alignment.NONE, size - end);
-    }
-
-    /** Begins in the earlier state. */
-    Origins(int size) {
-        append(0, size);
-    }
-
-    private void append(int earlier, int count) {
-        if (count > 0) {
-            runs.add(new Run(earlier, count));
+        for (int i = 0, end = 0; i < limits.length; i++) {
+            Range range = ranges.get(i);
+            if (range.present() >= end && range.present() < limits[i]) {
+                kept.add(range.earlier(), range.present(), range.length());
+                end = range.present() + range.length();
+            } else if (range.name() != null) {
+                removed.put(range.earlier(), range);
+            }
         }
     }
 
-    /** Follows an edit. */
-    void changed(int start, int removed, int inserted) {
-        int first = split(start);
-        runs.subList(first, split(start + removed)).clear();
-        index = first;
-        position = start;
-        if (inserted > 0 && first > 0 && runs.get(first - 1).earlier == Alignment.NONE) {
-            runs.set(first - 1, new Run(Alignment.NONE, runs.get(first - 1).count + inserted));
-            position += inserted;
-        } else if (inserted > 0) {
-            runs.add(first, new Run(Alignment.NONE, inserted));
-        }
+    /** Returns the name for a copy of the element at an earlier position, or null if it has none. */
+    @Nullable
+    Original name(int earlier) {
+        Map.Entry<Integer, Range> entry = removed.floorEntry(earlier);
+        Original first = entry == null ? null : entry.getValue().name();
+        return entry == null || first == null || earlier - entry.getKey() >= entry.getValue().length() ? null
+                : new Original(first.removal(), first.position() + earlier - entry.getKey(), -1);
     }
 
-    /* Makes a run begin at a position, and returns its index. */
-    private int split(int at) {
-        while (position > at) {
-            position -= runs.get(--index).count;
-        }
-        while (index < runs.size() && position + runs.get(index).count <= at) {
-            position += runs.get(index++).count;
-        }
-        if (position < at) {
-            Run run = runs.get(index);
-            int head = at - position;
-            runs.set(index, new Run(run.earlier, head));
-            runs.add(++index, new Run(run.earlier == Alignment.NONE ? Alignment.NONE : run.earlier + head,
-                    run.count - head));
-            position = at;
-        }
-        return index;
-    }
-
-    /** Returns the earlier elements that still exist. */
-    Lines kept() {
-        Lines kept = new Lines();
-        int present = 0;
-        for (Run run : runs) {
-            kept.add(run.earlier, present, run.earlier == Alignment.NONE ? 0 : run.count);
-            present += run.count;
-        }
-        return kept;
+    /** Returns the end of the elements from an earlier position on that one insertion can name, at most a limit. */
+    int end(int from, int limit) {
+        Original name = name(from);
+        int end = from;
+        do {
+            Integer next = removed.higherKey(end);
+            Map.Entry<Integer, Range> entry = removed.floorEntry(end);
+            end = name != null && entry != null ? entry.getKey() + entry.getValue().length()
+                    : next == null ? limit : next;
+        } while (end < limit && name != null && name.isFollowedBy(name(end), end - from));
+        return Math.min(end, limit);
     }
 }

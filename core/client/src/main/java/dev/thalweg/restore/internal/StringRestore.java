@@ -1,5 +1,7 @@
 package dev.thalweg.restore.internal;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.dds.string.IntervalCollection;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SequenceInterval;
@@ -11,6 +13,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,9 @@ final class StringRestore {
     private final List<StringEdit> edits = new ArrayList<>();
     /* For each earlier position, that of the same character before the edits, or NONE. */
     private final int[] kept;
+    private final Origins origins;
+    /* The names of the inserted delimiters whose originals stay for other ones, by their positions. */
+    private final Map<Integer, Original> exchanged = new HashMap<>();
 
     private StringRestore(SharedString earlier, SharedString string, Lineage lineage, Place place) {
         this.earlier = earlier;
@@ -34,10 +40,17 @@ final class StringRestore {
         this.place = place;
         Characters wanted = new Characters(earlier, place::properties);
         Characters present = new Characters(string, properties -> properties);
-        Lines known = lineage.characters(earlier);
-        kept = KeptText.complete(wanted, present, known != null ? known.matching(wanted.length())
+        origins = lineage.origins(earlier, 0);
+        kept = KeptText.complete(wanted, present, origins != Origins.UNKNOWN ? origins.kept.matching(wanted.length())
                 : wanted.hasBlocks() && !lineage.comparesOnly() ? BlockMatch.of(wanted, present)
                         : TextMatch.of(wanted, present));
+        for (int i = 0; i < kept.length; i++) {
+            Original name = kept[i] != Alignment.NONE && wanted.isDelimiter(i) ? origins.name(i) : null;
+            int replaced = name == null ? -1 : origins.kept.earlier(kept[i]);
+            if (name != null && replaced >= 0 && kept[replaced] == Alignment.NONE) {
+                exchanged.put(replaced, new Original(name.removal(), name.position(), kept[i]));
+            }
+        }
         compare(wanted, present);
         edits.addAll(RestoredSuggestions.edits(earlier, kept));
     }
@@ -57,6 +70,8 @@ final class StringRestore {
                 .forEach(label -> before.put(label, string.getIntervalCollection(label).intervals()));
         boolean sameText = earlier.getLength() == string.getLength()
                 && Arrays.stream(restore.kept).noneMatch(position -> position == Alignment.NONE);
+        ChannelDriver.restores(string).names = position -> restore.exchanged.getOrDefault(position,
+                restore.origins.name(position));
         string.groupOperation(restore.edits);
         // Only an interval that had sides gets them, so the clients of this document can read that.
         string.enable(WriteOption.INTERVAL_STICKINESS);
@@ -80,7 +95,8 @@ final class StringRestore {
                 int match = kept[from];
                 to = from + 1;
                 if (match == Alignment.NONE) {
-                    while (to < end && kept[to] == Alignment.NONE) {
+                    int limit = exchanged.containsKey(from) ? to : origins.end(from, end);
+                    while (to < limit && kept[to] == Alignment.NONE && !exchanged.containsKey(to)) {
                         to++;
                     }
                     edits.add(new StringEdit.Insert(from, switch (segment) {

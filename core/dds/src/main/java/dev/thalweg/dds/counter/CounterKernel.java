@@ -5,9 +5,13 @@ import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
 import dev.thalweg.dds.counter.CounterOperation.Increment;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent> {
     /** Null until a counter has this kernel. */
     @Nullable
-    StoredUndos undos;
+    PendingUndos undos;
     private final PendingOperations<Increment> pending = new PendingOperations<>();
     private double sequenced;
     private double pendingAmount;
+    /* What the operation that was read last undoes. That of another client is applied next. */
+    private int undoes;
+    /* The increments that are no longer pending, and are not resubmitted. */
+    private final List<Increment> dropped = new ArrayList<>(0);
 
     CounterKernel(double sequenced) {
         this.sequenced = sequenced;
@@ -41,16 +49,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
 
     @Override
     public CounterOperation read(JsonValue contents) throws ProtocolException {
+        undoes = contents instanceof JsonObject json && json.get(Restores.UNDOES) instanceof JsonNumber number
+                ? (int) number.value() : 0;
         return CounterOperation.read(contents);
-    }
-
-    @Override
-    public CounterOperation restore(JsonValue contents, int reference) throws ProtocolException {
-        CounterOperation operation = read(contents);
-        if (undos != null) {
-            undos.restored(increment(operation));
-        }
-        return operation;
     }
 
     @Override
@@ -65,7 +66,7 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
         Increment increment = increment(operation);
         pending.add(increment);
         if (undos != null) {
-            undos.applied(increment, true);
+            undos.local(increment);
         }
         pendingAmount += increment.amount();
         return incremented(increment.amount(), true);
@@ -75,8 +76,10 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     public List<CounterEvent> sequenced(CounterOperation operation, OperationContext context, boolean own) {
         Increment increment = increment(operation);
         sequenced += increment.amount();
-        if (undos != null) {
-            undos.sequenced(increment, context);
+        if (undos != null && own) {
+            undos.acknowledged(increment);
+        } else if (undos != null) {
+            undos.remote(undoes);
         }
         if (!own) {
             return incremented(increment.amount(), false);
@@ -90,16 +93,33 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     public List<CounterEvent> rollback(CounterOperation operation) {
         Increment increment = increment(operation);
         pending.rollback(increment);
-        if (undos != null) {
-            undos.applied(increment, false);
-        }
         removePending(increment);
         return incremented(-increment.amount(), true);
     }
 
+    /** See {@link Restores#reconciliation}. Returns the events. */
+    @SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
+    List<CounterEvent> reconcile() {
+        List<Increment> needless = undos == null ? List.of() : undos.takeNeedless();
+        List<CounterEvent> events = new ArrayList<>();
+        for (int i = needless.isEmpty() ? 0 : pending.size(); i > 0; i--) {
+            Increment oldest = pending.all().iterator().next();
+            pending.acknowledge(oldest);
+            if (needless.removeIf(each -> each == oldest)) {
+                dropped.add(oldest);
+                removePending(oldest);
+                events.addAll(incremented(-oldest.amount(), false));
+            } else {
+                pending.add(oldest);
+            }
+        }
+        return events;
+    }
+
     @Override
-    public CounterOperation resubmit(CounterOperation operation) {
-        return operation;
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable CounterOperation resubmit(CounterOperation operation) {
+        return dropped.removeIf(each -> each == operation) ? null : operation;
     }
 
     @Override

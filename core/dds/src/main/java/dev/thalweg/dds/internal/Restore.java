@@ -15,17 +15,12 @@ public final class Restore {
 
         /** Returns whether another client belongs to this client's user. */
         boolean isSameUser(String clientId);
-
-        /** Runs a task outside of messages, once this client is connected and has received all edits, if it may write. */
-        void whenCaughtUp(Runnable task);
     }
 
     /** Its client. */
     public final Author author;
     /** The id of that client. */
     public final String clientId;
-    /** Whether it only stands for an edit that may be an undo; see {@link Restores#doubling}. */
-    public boolean assumed;
     /** The edits after this one and up to {@link #to} are those that it has reverted. */
     final int from;
     /** The last sequence number that it has seen. */

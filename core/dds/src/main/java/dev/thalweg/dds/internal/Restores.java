@@ -2,9 +2,11 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.sequence.internal.Original;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,21 +14,28 @@ import org.jspecify.annotations.Nullable;
  * {@link Undoable}, so that none of them reverts an edit which a restore has reverted already.
  */
 public final class Restores {
+    /** The member with {@link #undoes} in the operations of counters and trees. */
+    public static final String UNDOES = "undoes";
+
     /**
      * Adds a restore of this client's user to an undo stack. It receives each operation before that is applied, and the
      * commit of a tree afterwards.
      */
     public @Nullable Listener<Object> recorder;
-    /** Whether the edit that is being submitted only removes what both an undo and a restore have brought back. */
-    public boolean repairing;
+    /**
+     * Adapts the pending edits to what others have brought back, and cancels removals together with their undos. None of
+     * them may be on its way, and all are resubmitted next. Returns whether one may have changed.
+     */
+    public BooleanSupplier reconciliation = () -> false;
+    /** Set when both an undo of this client and an edit of another one may have brought back the same content. */
+    public boolean doubled;
+    /** While this client makes a restore: returns the name for an insertion at a position. */
+    public IntFunction<@Nullable Original> names = position -> null;
     /**
      * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
-     * otherwise 0. In a string or a matrix, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it, so
-     * that the edit can be repaired after the document has been opened again.
+     * otherwise 0. In a string or a matrix, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
      */
     public int undoes;
-    /** Does what {@link Restore.Author#whenCaughtUp} does. A container sets it before it applies a remote operation. */
-    public Listener<Runnable> whenCaughtUp = task -> {};
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
 
@@ -55,32 +64,20 @@ public final class Restores {
         return latest != null && latest.clientId.equals(clientId) ? latest : null;
     }
 
-    /**
-     * Returns what the present operation of another client may have brought back a second time: its restore, or else
-     * one that stands for the undo of a restore by another tab, while this client's undo of it is pending; or null.
-     */
-    public @Nullable Restore doubling(OperationContext context) {
-        Restore found = by(context.clientId());
-        for (int i = 0; found == null && i < all.size(); i++) {
-            Restore each = all.get(i);
-            if (each.undone() && Objects.requireNonNull(each.latest).isPending()
-                    && each.author.isSameUser(context.clientId())) {
-                found = new Restore(each.author, context, each.sequenceNumber - 1);
-                found.assumed = true;
-            }
-        }
-        return found;
+    /** Returns the number of restores that have arrived. */
+    public int count() {
+        return all.size();
     }
 
-    /** Returns whether the state at a sequence number has the effect of an edit, which restores may have reverted. */
-    public boolean includes(int state, Undoable edit) {
-        int at = state;
-        for (int i = all.size() - 1; i >= 0 && !all.get(i).isConcurrentTo(edit.sequenceNumber); i--) {
-            if (all.get(i).to < at && !all.get(i).undone()) {
-                at = all.get(i).author.point();
+    /** Returns whether the restores after a {@link #count} have together reverted the edit with a sequence number. */
+    public boolean haveReverted(int sequenceNumber, int count) {
+        int state = Integer.MAX_VALUE;
+        for (int i = all.size() - 1; i >= count && !all.get(i).isConcurrentTo(sequenceNumber); i--) {
+            if (all.get(i).to < state && !all.get(i).undone()) {
+                state = all.get(i).author.point();
             }
         }
-        return !edit.rolledBack && edit.sequenceNumber <= at;
+        return sequenceNumber > state;
     }
 
     /** Passes an operation or commit to the recorder if it belongs to a restore of this client's user. */
@@ -116,16 +113,6 @@ public final class Restores {
             edit.run();
         } finally {
             undoes = 0;
-        }
-    }
-
-    /** Makes edits that no undo stack records. */
-    public void repair(Runnable edit) {
-        repairing = true;
-        try {
-            edit.run();
-        } finally {
-            repairing = false;
         }
     }
 }

@@ -45,27 +45,6 @@ public final class Undoable {
         return false;
     }
 
-    /** Returns false if the edit undoes or redoes one that the latest restore has seen and not reverted. */
-    public boolean mayRepeatRestore() {
-        Restore latest = restores.latest();
-        Undoable edit = this;
-        while (edit != null && edit.isConcurrentToRestore()) {
-            edit = edit.reverted;
-        }
-        return edit == null || latest != null && latest.reverts(edit.sequenceNumber);
-    }
-
-    /** Returns whether the edit is in effect, and the latest restore was made without it. */
-    public boolean isConcurrentToRestore() {
-        Restore latest = restores.latest();
-        return !rolledBack && latest != null && latest.isConcurrentTo(sequenceNumber);
-    }
-
-    /** Returns whether the edit has been rolled back or withdrawn. */
-    public boolean isRolledBack() {
-        return rolledBack;
-    }
-
     /** Returns the sequence number of the edit, or else of the latest acknowledged one that it undoes or redoes, or 0. */
     public int lastAcknowledged() {
         Undoable edit = this;
@@ -78,11 +57,6 @@ public final class Undoable {
     /** Returns the value of {@link Restores#undoes} for the edit of a string or a matrix that reverts this one. */
     public int start() {
         return lastAcknowledged() == 0 ? Integer.MAX_VALUE : lastAcknowledged();
-    }
-
-    /** Returns whether the edit waits for its acknowledgement. */
-    public boolean isPending() {
-        return !rolledBack && sequenceNumber == Integer.MAX_VALUE;
     }
 
     /** Called when the edit has been made, if it undoes or redoes another one. */

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -40,8 +41,8 @@ final class Axis implements SequenceObserver {
         return rows ? "row" : "column";
     }
 
-    SequenceEdit.Insert insertion(int position, int count) {
-        return new SequenceEdit.Insert(position, new Lines(this), count, JsonObject.EMPTY);
+    SequenceEdit.Insert insertion(int position, int count, @Nullable Original original) {
+        return new SequenceEdit.Insert(position, new Lines(this), count, JsonObject.EMPTY, original);
     }
 
     /**

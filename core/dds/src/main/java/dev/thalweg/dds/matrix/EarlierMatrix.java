@@ -76,7 +76,7 @@ final class EarlierMatrix implements EarlierView {
         Map<Line, Line> copies = new LinkedHashMap<>();
         from.sequence.positions().forEach(View.shownAt(sequenceNumber - 1), run -> {
             int start = to.sequence.length();
-            copy.detached(new MatrixOperation(to, List.of(to.insertion(start, run.length()))));
+            copy.detached(new MatrixOperation(to, List.of(to.insertion(start, run.length(), null))));
             written(run).forEach(line -> copies.put(line, to.open(start + line.index - run.start())));
         });
         return copies;

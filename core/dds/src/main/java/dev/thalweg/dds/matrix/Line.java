@@ -1,6 +1,5 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.sequence.internal.SupersededCopies;
 import org.jspecify.annotations.Nullable;
 
 /** A row or column in which a cell has been written. Other rows and columns are only counted. */
@@ -16,6 +15,9 @@ final class Line {
     /** The line that an undo has inserted in place of this one. */
     @Nullable
     Line replacement;
+    /** The line to which its pending writes go when they are resubmitted. */
+    @Nullable
+    Line successor;
 
     Line(Lines lines, int index) {
         this.lines = lines;
@@ -29,7 +31,16 @@ final class Line {
 
     /** Returns whether an undo has inserted it in the place of a line that another client had removed first. */
     boolean isSuperseded() {
-        return SupersededCopies.contains(lines, index);
+        return lines.isSuperseded(index);
+    }
+
+    /** Returns the last of its successors, or else this line. */
+    Line current() {
+        Line line = this;
+        while (line.successor != null) {
+            line = line.successor;
+        }
+        return line;
     }
 
     /** Returns the position that this client shows, or -1 if the line is removed. */

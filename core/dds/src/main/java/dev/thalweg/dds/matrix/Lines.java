@@ -62,6 +62,16 @@ final class Lines extends Units {
     }
 
     @Override
+    protected void replaced(int start, int length, Units others, int otherStart) {
+        for (Line line : written(start, start + length)) {
+            Line other = ((Lines) others).open(otherStart + line.index - start);
+            other.replacement = null;
+            line.replacement = other;
+            line.successor = other;
+        }
+    }
+
+    @Override
     protected Units copy(int start, int end) {
         Lines copy = new Lines(axis);
         copy.originals = written(start, end);

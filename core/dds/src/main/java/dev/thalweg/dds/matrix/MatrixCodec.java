@@ -1,10 +1,12 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
@@ -29,7 +31,9 @@ final class MatrixCodec {
         Axis axis = operation.axis;
         JsonObject json = axis == null
                 ? JsonObject.builder().put("type", SET).put("row", operation.row).put("col", operation.column)
-                        .putIfPresent("value", operation.value).put("fwwMode", operation.firstWriterWins).build()
+                        .putIfPresent("value", operation.value).put("fwwMode", operation.firstWriterWins)
+                        .putIfPresent("fills", operation.fills == null ? null : JsonValue.of(operation.fills.target()))
+                        .build()
                 : write(operation.edits).put("target", axis.target()).build();
         // Readers ignore the extra member. It subjects the edit to the container's limits of size and depth.
         return operation.deferred ? write(List.of()).put("target", "rows").put("deferred", json).build() : json;
@@ -43,7 +47,7 @@ final class MatrixCodec {
         }
         if (edits.get(0) instanceof SequenceEdit.Insert insert) {
             return JsonObject.builder().put("pos1", insert.position()).put("seg", segment(insert.length(), NO_HANDLE))
-                    .put("type", INSERT);
+                    .put("type", INSERT).putIfPresent(Original.MEMBER, Original.write(insert.original()));
         }
         SequenceEdit.Remove remove = (SequenceEdit.Remove) edits.get(0);
         return JsonObject.builder().put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);
@@ -58,9 +62,12 @@ final class MatrixCodec {
         String target = object.optionalString("target");
         if (target == null) {
             object.integer("type", SET, SET);
-            return new MatrixOperation(object.integer("row", 0, Integer.MAX_VALUE),
+            MatrixOperation write = new MatrixOperation(object.integer("row", 0, Integer.MAX_VALUE),
                     object.integer("col", 0, Integer.MAX_VALUE), value(object.get("value")),
                     object.optionalBool("fwwMode", false));
+            write.fills = object.get("fills") instanceof JsonString fills
+                    ? fills.value().equals(rows.target()) ? rows : columns : null;
+            return write;
         }
         if (!target.equals(rows.target()) && !target.equals(columns.target())) {
             throw new ProtocolException("the target of a matrix operation must be rows or cols, was " + target);
@@ -85,7 +92,7 @@ final class MatrixCodec {
         } else if (type == INSERT) {
             int count = count(edit.require("seg"));
             if (count > 0) {
-                edits.add(axis.insertion(position(edit, "pos1"), count));
+                edits.add(axis.insertion(position(edit, "pos1"), count, Original.read(edit)));
             }
         } else if (type == REMOVE) {
             edits.add(new SequenceEdit.Remove(position(edit, "pos1"),

@@ -10,15 +10,17 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
-import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.OrderedEvents;
+import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.dds.sequence.internal.View;
 import dev.thalweg.json.JsonArray;
@@ -26,6 +28,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +49,7 @@ final class MatrixKernel
         PositionalKernel,
         DeletingKernel,
         EarlierView.Source,
-        Describer.Source {
+        Describer.Source, Survivors.Source {
     /** The value of {@link #switchedAt} while the last writer wins. */
     static final int NEVER = -1;
 
@@ -54,7 +57,6 @@ final class MatrixKernel
     final Cells cells = new Cells();
     final Axis rows;
     final Axis columns;
-    final DoubledLines doubled = new DoubledLines(this);
     /** The sequence number since which the first writer wins. */
     int switchedAt = NEVER;
     /** Whether this client's writes switch the policy. */
@@ -80,6 +82,8 @@ final class MatrixKernel
     private boolean stored;
     /* The sequence number of the last removal of another client. */
     private int removedAt = NEVER;
+    /* Includes the pending writes, oldest first. Removed lines are kept for them, because a copy may name these. */
+    private final ArrayDeque<Write> writes = new ArrayDeque<>();
 
     MatrixKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -153,14 +157,11 @@ final class MatrixKernel
 
     @Override
     public List<MatrixEvent> local(MatrixOperation operation) {
-        int undoes = !operation.restored || matrix == null ? 0 : ChannelDriver.restores(matrix).undoes;
+        boolean undoes = matrix != null && ChannelDriver.restores(matrix).undoes > 0;
         Axis axis = operation.axis;
         if (axis != null) {
             edit(operation, axis, reference.getAsInt());
-            if (undoes > 0) {
-                operation.stamps.forEach(stamp -> axis.sequence.reinsertions.addStored(stamp, undoes));
-                doubled.stored(operation);
-            }
+            operation.stamps.forEach(stamp -> stamp.undoes = undoes);
             return events.take();
         }
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
@@ -168,9 +169,14 @@ final class MatrixKernel
         Cells.open(write.row, write.column).add(write);
         operation.write = write;
         write.restores = operation.restores;
-        write.copies = write.restores != null || undoes > 0;
-        if (undoes > 0) {
-            doubled.stored(write);
+        write.copies = write.restores != null || undoes;
+        write.fills = operation.fills;
+        write.reference = reference.getAsInt();
+        writes.add(write);
+        if (!write.copies && write.value != null) {
+            // Only the writes that were pending when a copy was superseded return to their author.
+            write.row.lines.keep(write.row.index);
+            write.column.lines.keep(write.column.index);
         }
         events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
         return events.take();
@@ -204,7 +210,6 @@ final class MatrixKernel
         Axis axis = operation.axis;
         Write write = operation.write;
         Undoable undoable = operation.revertible == null ? null : operation.revertible.undoable();
-        Restore restore = own || matrix == null ? null : ChannelDriver.restores(matrix).doubling(context);
         if (own && undoable != null) {
             undoable.sequenced(context.sequenceNumber());
         } else if (!own && matrix != null) {
@@ -226,20 +231,16 @@ final class MatrixKernel
                 removedAt = edit instanceof SequenceEdit.Remove ? context.sequenceNumber() : removedAt;
             }
         } else if (write != null) {
+            write.done = true;
             written(write.row, write.column, operation, context);
         } else {
             Line row = rows.open(operation.row, rows.sequence.view(clientId, seen));
             Line column = columns.open(operation.column, columns.sequence.view(clientId, seen));
             written(row, column, operation, context);
-            if (restore != null) {
-                doubled.restored(row, column, operation.value);
-            }
         }
-        if (restore != null && matrix != null) {
-            doubled.received(restore, operation, context.sequenceNumber(), matrix);
-        }
-        if (matrix != null && (rows.sequence.superseded.isWaiting() || columns.sequence.superseded.isWaiting())) {
-            doubled.repairLater(matrix);
+        if (axis != null && matrix != null) {
+            Restores restores = ChannelDriver.restores(matrix);
+            restores.doubled |= axis.sequence.copies.takeDoubled(restores.by(clientId), operation.edits);
         }
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());
@@ -247,10 +248,50 @@ final class MatrixKernel
     }
 
     private void advance(int minimum) {
-        rows.sequence.advance(minimum);
-        columns.sequence.advance(minimum);
+        while (!writes.isEmpty() && (writes.getFirst().done || writes.getFirst().unsent)) {
+            writes.removeFirst();
+        }
+        int needed = writes.isEmpty() ? minimum : Math.min(minimum, writes.getFirst().reference);
+        rows.sequence.advance(needed);
+        columns.sequence.advance(needed);
         cells.advance(minimum);
-        doubled.tidy();
+    }
+
+    /** See {@link Restores#reconciliation}. */
+    boolean reconcile() {
+        local = false;
+        boolean changed = Reconciliation.run(rows.sequence);
+        if (!Reconciliation.run(columns.sequence) && !changed) {
+            return false;
+        }
+        // All are added to their cells again, because these must have them in their order.
+        for (Write write : writes) {
+            if (!write.done && !write.unsent) {
+                move(write, write.row.current(), write.column.current());
+            }
+        }
+        return true;
+    }
+
+    private void move(Write write, Line row, Line column) {
+        if (!write.row.forgotten() && !write.column.forgotten()) {
+            remove(write);
+        }
+        boolean moves = row != write.row || column != write.column;
+        Line crossing = write.fills == rows ? column : row;
+        // What takes the place of a copy has its own values, except in lines that only this client knows.
+        write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
+                && !crossing.lines.isPending(crossing.index);
+        write.row = row;
+        write.column = column;
+        write.newer = null;
+        if (!write.done && !row.forgotten() && !column.forgotten()) {
+            Cell cell = Cells.open(row, column);
+            cell.add(write);
+            if (moves) {
+                changed(row, column, cell.shown());
+            }
+        }
     }
 
     private void written(Line row, Line column, MatrixOperation operation, OperationContext context) {
@@ -322,8 +363,11 @@ final class MatrixKernel
     public List<MatrixEvent> rollback(MatrixOperation operation) {
         local = true;
         Write write = operation.write;
-        if (write != null && !write.row.forgotten() && !write.column.forgotten()) {
-            changed(write.row, write.column, remove(write));
+        if (write != null && !write.done) {
+            write.done = true;
+            if (!write.row.forgotten() && !write.column.forgotten()) {
+                changed(write.row, write.column, remove(write));
+            }
         }
         Axis axis = operation.axis;
         for (int i = operation.stamps.size() - 1; i >= 0 && axis != null; i--) {
@@ -375,12 +419,12 @@ final class MatrixKernel
         for (ChannelOperation operation : pending) {
             Write write = ((MatrixOperation) operation).write;
             // The view in which it was made ignores this client's later removals.
-            if (write != null && write.value != null && !write.deleted
+            if (write != null && write.value != null && !write.deleted && !write.done
                     && (isRemoved(write.row, write.afterRows) || isRemoved(write.column, write.afterColumns)
                             || !write.copies && (write.row.isSuperseded() || write.column.isSuperseded()))) {
                 write.deleted = true;
-                // An undo of the removal inserts other lines.
-                found.accept(operation, () -> true);
+                // It goes to the copy if the removal is undone before it is resubmitted.
+                found.accept(operation, () -> write.deleted);
             }
         }
     }
@@ -409,6 +453,9 @@ final class MatrixKernel
             operation.stamps.forEach(stamp -> addFromLeft(sequence.resubmit(stamp, reference.getAsInt()), operation));
             return operation;
         }
+        if (write.done) {
+            return null;
+        }
         int row = rows.sequence.positions().position(write.row.lines, write.row.index, View.after(write.afterRows));
         int column = columns.sequence.positions().position(write.column.lines, write.column.index,
                 View.after(write.afterColumns));
@@ -420,9 +467,12 @@ final class MatrixKernel
             return null;
         }
         if (write.lost) {
+            write.done = true;
             remove(write);
             return null;
         }
+        write.deleted &= write.row.isSuperseded() || write.column.isSuperseded();
+        write.reference = reference.getAsInt();
         operation.row = row;
         operation.column = column;
         operation.firstWriterWins |= firstWriterWins();
@@ -437,7 +487,7 @@ final class MatrixKernel
                 operation.edits.add(new SequenceEdit.Remove(part.start() - removed, part.end() - removed));
                 removed += part.end() - part.start();
             } else {
-                operation.edits.add(edits.get(i));
+                operation.edits.add(edits.get(edits.size() - 1 - i));
             }
         }
     }
@@ -470,6 +520,11 @@ final class MatrixKernel
     @Override
     public Describer describe(SharedObject<?, ?> object, ChangeSink sink) {
         return new MatrixChanges(this, (SharedMatrix) object, sink);
+    }
+
+    @Override
+    public List<Sequence> sequences() {
+        return List.of(rows.sequence, columns.sequence);
     }
 
     @Override

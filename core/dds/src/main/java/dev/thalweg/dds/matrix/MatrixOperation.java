@@ -34,6 +34,9 @@ public final class MatrixOperation implements ChannelOperation {
     /** For a write that reverts, the value that it brings back. */
     @Nullable
     ShownValue restores;
+    /** If it writes a value of an original to the copy that an undo has inserted: the axis of these lines. */
+    @Nullable
+    Axis fills;
     /** Whether it comes from a store, which does not say whether it reverts another one. */
     boolean restored;
     @Nullable
@@ -55,6 +58,7 @@ public final class MatrixOperation implements ChannelOperation {
     MatrixOperation takeOver(Axis any) {
         MatrixOperation successor = new MatrixOperation(row, column, value, firstWriterWins);
         successor.axis = axis;
+        successor.fills = fills;
         successor.stamps = stamps;
         successor.write = write;
         successor.revertible = revertible;

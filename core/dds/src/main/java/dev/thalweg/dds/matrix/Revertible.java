@@ -64,7 +64,7 @@ public final class Revertible {
             for (int i = changes.size() - 1; i >= 0; i--) {
                 switch (changes.get(i)) {
                     case CellChange cell -> redo.write(cell.row.currentPosition(), cell.column.currentPosition(),
-                            cell.before.remaining(), true);
+                            cell.before.remaining(), null);
                     case LinesChange change -> change.lines.revert(edit -> redo.edit(change.axis, edit));
                 }
             }
@@ -76,15 +76,16 @@ public final class Revertible {
         return redo;
     }
 
-    void write(int row, int column, ShownValue value, boolean recorded) {
+    private void write(int row, int column, ShownValue value, @Nullable Axis fills) {
         if (row >= 0 && column >= 0) {
             MatrixOperation operation = matrix.writing(row, column, value.value());
             operation.restores = value;
-            send(operation, recorded);
+            operation.fills = fills;
+            send(operation, fills == null);
         }
     }
 
-    Stamp edit(Axis axis, SequenceEdit edit) {
+    private Stamp edit(Axis axis, SequenceEdit edit) {
         MatrixOperation operation = new MatrixOperation(axis, List.of(edit));
         send(operation, true);
         if (edit instanceof SequenceEdit.Insert insert && insert.content() instanceof Lines copies) {
@@ -110,12 +111,10 @@ public final class Revertible {
             }
         });
         for (Write write : writes) {
-            axis.kernel.doubled.inserted(copy, axis.rows ? write.column : write.row,
-                    Objects.requireNonNull(write.value));
             int row = write.row.position();
             int column = write.column.position();
             if (row >= 0 && column >= 0) {
-                write(row, column, Objects.requireNonNull(write.restores), false);
+                write(row, column, Objects.requireNonNull(write.restores), axis);
             } else if (!write.row.forgotten() && !write.column.forgotten()) {
                 // The line that crosses is removed. The value is not sent, but returns if that is reverted as well.
                 write.unsent = true;

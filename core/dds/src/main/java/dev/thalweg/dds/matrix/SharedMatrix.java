@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -155,6 +156,11 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
     protected void bound() {
         kernel.resend = write -> afterMessage(() -> resend(write));
         kernel.reference = this::reference;
+        ChannelDriver.restores(this).reconciliation = () -> {
+            boolean changed = kernel.reconcile();
+            afterMessage(() -> tell(kernel.events.take()));
+            return changed;
+        };
     }
 
     /** {@inheritDoc} Notifies listeners of the edits of a group that were applied before an invalid one. */
@@ -170,7 +176,8 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         }
         axis.requireRoom(count);
         if (count > 0) {
-            send(new MatrixOperation(axis, List.of(axis.insertion(start, count))));
+            send(new MatrixOperation(axis,
+                    List.of(axis.insertion(start, count, ChannelDriver.restores(this).names.apply(start)))));
         }
     }
 

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A write of this client to a cell that has not been sequenced. */
 final class Write {
-    final Line row;
-    final Line column;
+    Line row;
+    Line column;
     /** Null if it clears the cell. */
     @Nullable
     JsonValue value;
@@ -24,6 +24,13 @@ final class Write {
     boolean deleted;
     /** Whether it is a part of an undo, which may come from a store. */
     boolean copies;
+    /** See {@link MatrixOperation#fills}. */
+    @Nullable
+    Axis fills;
+    /** Whether it is over: acknowledged, taken back, or dropped with the copy that it has filled. */
+    boolean done;
+    /** The reference sequence number with which it was sent last. */
+    int reference;
     /** The neighbours among the writes to its cell. */
     @Nullable
     Write older;

@@ -5,9 +5,9 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Restore;
-import dev.thalweg.dds.sequence.internal.Anchor;
 import dev.thalweg.dds.sequence.internal.Positions;
 import dev.thalweg.dds.sequence.internal.Properties;
+import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -291,6 +291,12 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     @Override
     protected void bound() {
         kernel.reference = this::reference;
+        ChannelDriver.restores(this).reconciliation = () -> {
+            boolean changed = Reconciliation.run(kernel.sequence);
+            var unused = kernel.events.end(false);
+            afterMessage(() -> tell(kernel.events.take()));
+            return changed;
+        };
     }
 
     /** {@inheritDoc} Notifies listeners of the intervals that could not be resubmitted. */
@@ -354,38 +360,6 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         if (collaborative != null && restore.author.own() && !operation.movesAnchor()) {
             collaborative.recordRestore(restore, operation);
         }
-    }
-
-    /** Removes the superseded copies of undos, and merges the others with a restore's. Intervals follow their text. */
-    void mergeDoubledText() {
-        List<Runnable> moves = new ArrayList<>();
-        for (String label : getIntervalCollectionLabels()) {
-            kernel.intervals.all(label).forEach(interval -> moves.add(follow(label, interval)));
-        }
-        StringOperation operation = operation(new ArrayList<>(), null);
-        kernel.mergeDoubledText(operation);
-        ChannelDriver.restores(this).repair(() -> send(operation));
-        moves.forEach(Runnable::run);
-    }
-
-    /* Returns a task that moves an interval to the units that have replaced those of its ends. */
-    private Runnable follow(String label, SequenceInterval interval) {
-        Anchor first = positions.gapAnchor(interval.start(), null, true);
-        Anchor last = positions.gapAnchor(interval.end(), null, true);
-        return () -> {
-            int start = positions.unit(first);
-            int end = positions.unit(last);
-            SequenceInterval now = kernel.intervals.get(label, interval.id());
-            boolean moved = first.isShown() && last.isShown() && start <= end && now != null
-                    && (now.start() != start || now.end() != end);
-            first.release();
-            last.release();
-            if (moved) {
-                ChannelDriver.restores(this).repair(() -> edit(new IntervalEdit(IntervalEdit.Kind.CHANGE, label,
-                        interval.id(), new IntervalEdit.Endpoint(start, interval.startSide()),
-                        new IntervalEdit.Endpoint(end, interval.endSide()), JsonObject.EMPTY)));
-            }
-        };
     }
 
     private void edit(@Nullable SequenceEdit edit) {
@@ -465,7 +439,9 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
                         annotation(annotate.start(), annotate.end(), annotate.properties(), JsonObject.EMPTY, length);
             };
             if (next != null) {
-                valid.add(next);
+                valid.add(next instanceof SequenceEdit.Insert insert
+                        ? insert.at(insert.position(), ChannelDriver.restores(this).names.apply(insert.position()))
+                        : next);
                 length += next instanceof SequenceEdit.Insert insert ? insert.length()
                         : next instanceof SequenceEdit.Remove remove ? remove.start() - remove.end() : 0;
             }

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -46,7 +47,8 @@ final class StringCodec {
         JsonObject.Builder json = JsonObject.builder();
         switch (edit) {
             case SequenceEdit.Insert insert -> json.put("pos1", insert.position())
-                    .put("seg", segment(insert.content(), insert.properties())).put("type", INSERT);
+                    .put("seg", segment(insert.content(), insert.properties())).put("type", INSERT)
+                    .putIfPresent(Original.MEMBER, Original.write(insert.original()));
             case SequenceEdit.Remove remove ->
                     json.put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);
             case SequenceEdit.Annotate annotate -> {
@@ -134,7 +136,7 @@ final class StringCodec {
         }
         int start = position(operation, "pos1", "relativePos1", markers);
         if (type == INSERT) {
-            return readSegment(operation.require("seg"), start);
+            return readSegment(operation.require("seg"), start).at(start, Original.read(operation));
         }
         int end = position(operation, "pos2", "relativePos2", markers);
         if (type == ANNOTATE) {

@@ -20,6 +20,7 @@ import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.SequenceWithdrawal;
 import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.dds.sequence.internal.View;
 import dev.thalweg.json.JsonArray;
@@ -42,7 +43,7 @@ final class StringKernel
         PositionalKernel,
         EarlierView.Source,
         Describer.Source,
-        Inspector.Source {
+        Inspector.Source, Survivors.Source {
     final EventQueue events = new EventQueue();
     final Sequence sequence;
     final Intervals intervals;
@@ -54,8 +55,6 @@ final class StringKernel
     /** The string that has this kernel. */
     @Nullable
     SharedString string;
-    /* Whether doubled text is merged once this client has caught up. */
-    private boolean merging;
 
     StringKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -132,9 +131,8 @@ final class StringKernel
     @Override
     public List<StringEvent> local(StringOperation operation) {
         apply(operation);
-        int undoes = operation.stored == null || string == null ? 0 : ChannelDriver.restores(string).undoes;
-        if (undoes > 0) {
-            operation.stamps.forEach(stamp -> sequence.reinsertions.addStored(stamp, undoes));
+        if (string != null && ChannelDriver.restores(string).undoes > 0) {
+            operation.stamps.forEach(stamp -> stamp.undoes = true);
         }
         if (operation.revertible != null && operation.reverts != null) {
             operation.revertible.undoable().reverts(operation.reverts.undoable());
@@ -177,26 +175,13 @@ final class StringKernel
      * because each depends on the result of the previous one. {@link #local} then only reports the changes.
      */
     void revert(List<Tracked> edits, StringOperation operation) {
-        Tracked.Editor editor = editorOf(operation);
-        for (int i = edits.size() - 1; i >= 0; i--) {
-            edits.get(i).revert(editor);
-        }
-    }
-
-    /** Does the same with the edits that merge the text which both an undo and a restore have brought back. */
-    void mergeDoubledText(StringOperation operation) {
-        merging = false;
-        Tracked.Editor editor = editorOf(operation);
-        sequence.superseded.remove(run -> true, editor);
-        sequence.reinsertions.repair(range -> range.mergeText(editor), () -> {});
-    }
-
-    private Tracked.Editor editorOf(StringOperation operation) {
         operation.stamps = new ArrayList<>();
-        return edit -> {
-            operation.edits.add(edit);
-            return apply(operation, edit);
-        };
+        for (int i = edits.size() - 1; i >= 0; i--) {
+            edits.get(i).revert(edit -> {
+                operation.edits.add(edit);
+                return apply(operation, edit);
+            });
+        }
     }
 
     @Override
@@ -210,7 +195,10 @@ final class StringKernel
             receiving(operation, context.clientId());
             remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
-            received(context);
+        }
+        if (string != null) {
+            Restores restores = ChannelDriver.restores(string);
+            restores.doubled |= sequence.copies.takeDoubled(restores.by(context.clientId()), operation.edits);
         }
         sequence.advance(context.minimumSequenceNumber());
         return events.end(false);
@@ -228,16 +216,6 @@ final class StringKernel
             }
         }
         operation.string = null;
-    }
-
-    private void received(OperationContext context) {
-        SharedString owner = string;
-        Restore restore = owner == null ? null : ChannelDriver.restores(owner).doubling(context);
-        boolean doubled = restore != null && sequence.reinsertions.received(restore, context.sequenceNumber());
-        if (owner != null && (doubled || sequence.superseded.isWaiting()) && !merging) {
-            merging = true;
-            ChannelDriver.restores(owner).whenCaughtUp.on(owner::mergeDoubledText);
-        }
     }
 
     private void acknowledge(StringOperation operation, String clientId, int reference, int sequenceNumber) {
@@ -435,6 +413,11 @@ final class StringKernel
     @Override
     public Sequence sequence() {
         return sequence;
+    }
+
+    @Override
+    public List<Sequence> sequences() {
+        return List.of(sequence);
     }
 
     @Override

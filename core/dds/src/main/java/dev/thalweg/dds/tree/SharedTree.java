@@ -43,6 +43,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         this.kernel = kernel;
         events = new TreeEvents(this);
         kernel.connect(new Host());
+        ChannelDriver.restores(this).reconciliation = kernel::reconcile;
     }
 
     @Override
@@ -184,7 +185,10 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     }
 
     void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
-        commit(editor -> editor.revert(commit), kind, commit.undoable, done);
+        Undoable undoable = commit.undoable;
+        Restores restores = ChannelDriver.restores(this);
+        restores.undoing(undoable == null ? 0 : undoable.lastAcknowledged(),
+                () -> commit(editor -> editor.revert(commit), kind, undoable, done));
     }
 
     void announce(List<TreeEvent> changes) {
@@ -252,17 +256,13 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
                 TreeCommit recorded = new TreeCommit(SharedTree.this, commit, TreeCommit.Kind.EDIT);
                 restores.record(recorded, clientId);
                 recorded.announced();
-                Listener<Editor> repair = kernel.repair(commit);
-                if (repair != null) {
-                    restore.author.whenCaughtUp(() -> {
-                        // Without a commit for the listeners, no undo stack records it.
-                        events.beforeEdit();
-                        kernel.edit(repair);
-                        events.afterEdit(null);
-                    });
-                }
             }
             restores.received(clientId, commit.undoable);
+        }
+
+        @Override
+        public Restores restores() {
+            return ChannelDriver.restores(SharedTree.this);
         }
 
         @Override

@@ -21,13 +21,17 @@ final class Compaction {
     void expire(RunSet set) {
         set.expired = true;
         for (int i = 0; i < set.size(); i++) {
-            Node leaf = set.get(i).parent;
-            if (leaf != null && !leaf.queued) {
-                leaf.queued = true;
-                leaves.add(leaf);
-            }
+            queue(set.get(i));
         }
         set.clear();
+    }
+
+    private void queue(Run run) {
+        Node leaf = run.parent;
+        if (leaf != null && !leaf.queued) {
+            leaf.queued = true;
+            leaves.add(leaf);
+        }
     }
 
     void run() {
@@ -46,6 +50,15 @@ final class Compaction {
     private void dropTombstones(Node leaf) {
         for (int i = 0; i < leaf.count; i++) {
             Run run = (Run) leaf.items[i];
+            Run copy = run.copy;
+            if (copy != null && !copy.pending() && run.original == null && expired(run)) {
+                run.copy = null;
+                copy.original = null;
+                queue(copy);
+            }
+        }
+        for (int i = 0; i < leaf.count; i++) {
+            Run run = (Run) leaf.items[i];
             if (run.anchors != null && obsolete(run)) {
                 moveAnchors(run);
             }
@@ -58,6 +71,9 @@ final class Compaction {
                 dropped += run.sequenced;
                 run.parent = null;
                 markers.remove(run);
+                if (run.name != null) {
+                    tree.named.remove(run.name);
+                }
                 Units.removed(run);
             } else {
                 forgetExpired(run);
@@ -76,6 +92,10 @@ final class Compaction {
     }
 
     private static boolean obsolete(Run run) {
+        return run.original == null && run.copy == null && expired(run);
+    }
+
+    private static boolean expired(Run run) {
         Stamp removal = run.firstRemoval();
         return removal != null && removal.expired && run.insertion.expired && Tracked.current(run.tags) == null;
     }
@@ -133,7 +153,7 @@ final class Compaction {
 
     private static boolean plainText(Run run) {
         return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
-                && run.content instanceof String;
+                && run.original == null && run.copy == null && run.content instanceof String;
     }
 
     private static void join(Node leaf, int from, int to, int length) {

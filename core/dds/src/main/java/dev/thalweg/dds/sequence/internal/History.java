@@ -94,7 +94,9 @@ public final class History {
             List<SequenceEdit> edits = reference == stamp.reference && !stamp.reconstructed ? stamp.sent()
                     : Rewriting.in(new View(stamp.sender, reference, false, stamp.order), stamp, sequence.positions());
             for (SequenceEdit edit : edits) {
-                add(messages, new Message(edit, stamp.sender.clientId, reference, stamp.sequenceNumber));
+                // A name may count edits that the summary lacks.
+                SequenceEdit unnamed = edit instanceof SequenceEdit.Insert copy ? copy.at(copy.position(), null) : edit;
+                add(messages, new Message(unnamed, stamp.sender.clientId, reference, stamp.sequenceNumber));
             }
         }
         return messages;
@@ -206,7 +208,9 @@ public final class History {
     public void restart() {
         window.advance(View.LATEST);
         sequence.compact();
+        sequence.tree.named.clear();
         for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
+            run.name = null;
             if (run.removals != null) {
                 run.removals = new Link(Stamp.OLD, null);
             }

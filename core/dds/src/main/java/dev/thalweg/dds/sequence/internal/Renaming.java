@@ -13,7 +13,8 @@ public final class Renaming {
                 : edit instanceof SequenceEdit.Annotate annotate ? annotate.values() : JsonObject.EMPTY;
         JsonObject renamed = sequence.rename.apply(values);
         if (renamed != values && edit instanceof SequenceEdit.Insert insert) {
-            return new SequenceEdit.Insert(insert.position(), insert.content(), insert.length(), renamed);
+            return new SequenceEdit.Insert(insert.position(), insert.content(), insert.length(), renamed,
+                    insert.original());
         }
         return renamed != values && edit instanceof SequenceEdit.Annotate annotate
                 ? new SequenceEdit.Annotate(annotate.start(), annotate.end(), renamed, annotate.adjustments()) : edit;

@@ -111,7 +111,8 @@ public final class Reordering {
             offset -= blocks.get(index++).length;
         }
         blocks.get(index).length += insert.length();
-        return new SequenceEdit.Insert(start(index) + offset, insert.content(), insert.length(), insert.properties());
+        Original name = insert.original();
+        return insert.at(start(index) + offset, name != null && name.removal() > 0 ? name : null);
     }
 
     /* Adds an annotation, or without one a removal, for each block that has units of a range. */

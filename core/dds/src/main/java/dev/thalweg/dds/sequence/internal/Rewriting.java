@@ -2,6 +2,7 @@ package dev.thalweg.dds.sequence.internal;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Expresses edits in a later state than the one in which they were made, for resubmission and for summaries. */
 final class Rewriting {
@@ -13,15 +14,43 @@ final class Rewriting {
         if (stamp.edit instanceof SequenceEdit.Obliterate obliterate) {
             return obliterate(sequence, stamp, obliterate, view);
         }
-        if (stamp.edit instanceof SequenceEdit.Insert && stamp.size() > 0) {
-            if (stamp.get(0).removedAt() != Stamp.PENDING) {
+        if (stamp.edit instanceof SequenceEdit.Insert insert) {
+            if (stamp.size() > 0 && stamp.get(0).removedAt() != Stamp.PENDING) {
                 // Another client has obliterated the place.
                 sequence.revoke(stamp);
-            } else {
-                moveBeforeTombstones(sequence.tree, stamp, view);
             }
+            return insertions(sequence, stamp, insert, view);
         }
         return in(view, stamp, sequence.positions());
+    }
+
+    /* From right to left, one for each range of runs that is adjacent in the view, in the content and in its name. */
+    private static List<SequenceEdit> insertions(Sequence sequence, Stamp stamp, SequenceEdit.Insert insert,
+            View view) {
+        List<SequenceEdit> edits = new ArrayList<>(1);
+        List<Run> runs = stamp.inOrder();
+        boolean whole = !stamp.scattered && insert.original() == null;
+        for (int to = runs.size(), from; to > 0; to = from) {
+            Run last = runs.get(to - 1);
+            int position = RunTree.before(last, view);
+            Original name = sequence.copies.name(last.original, stamp.order, edits.size());
+            for (from = to - 1; from > 0; from--) {
+                Run run = runs.get(from - 1);
+                Original before = sequence.copies.name(run.original, stamp.order, edits.size());
+                if (!whole && (run.start + run.length != runs.get(from).start || RunTree.before(run, view) != position
+                        || (before == null ? name != null : !before.isFollowedBy(name, run.length)))) {
+                    break;
+                }
+                name = before;
+            }
+            moveBeforeTombstones(sequence.tree, stamp, last, sequence.tree.find(position - 1, view));
+            int start = runs.get(from).start;
+            int end = last.start + last.length;
+            edits.add(new SequenceEdit.Insert(position,
+                    insert.content() instanceof String text ? text.substring(start, end) : insert.content(),
+                    end - start, insert.properties(), name));
+        }
+        return edits;
     }
 
     /** Returns the edits that have the effect of a stamp in a view without it. */
@@ -31,14 +60,20 @@ final class Rewriting {
             return List.of(new SequenceEdit.Obliterate(positions.inDirection(range.first(), view),
                     positions.inDirection(range.last(), view), sent.withFirst(), sent.withLast(), sent.sided()));
         }
-        if (stamp.edit instanceof SequenceEdit.Insert insert) {
-            return stamp.size() == 0 ? List.of()
-                    : List.of(new SequenceEdit.Insert(RunTree.before(stamp.get(0), view), insert.content(),
-                            insert.length(), insert.properties()));
-        }
-        // From right to left, so that no removal changes the positions of the next one.
+        // From right to left, so that no edit changes the positions of the next one.
         List<SequenceEdit> edits = new ArrayList<>();
         List<Run> runs = stamp.inOrder();
+        if (stamp.edit instanceof SequenceEdit.Insert) {
+            int next = runs.size();
+            for (SequenceEdit edit : stamp.sent()) {
+                SequenceEdit.Insert insert = (SequenceEdit.Insert) edit;
+                for (int rest = insert.length(); rest > 0 && next > 0;) {
+                    rest -= runs.get(--next).length;
+                }
+                edits.add(insert.at(RunTree.before(runs.get(next), view), null));
+            }
+            return edits;
+        }
         int start = 0;
         int end = 0;
         for (int i = runs.size() - 1; i >= 0; i--) {
@@ -68,25 +103,21 @@ final class Rewriting {
      * Other clients will put the insertion directly behind its left neighbour in the view, and so before the units that
      * have been removed there since it was made. Newer pending insertions move with it, to keep their order.
      */
-    private static void moveBeforeTombstones(RunTree tree, Stamp stamp, View view) {
-        Run left = tree.find(RunTree.before(stamp.get(0), view) - 1, view);
-        Run sequenced = RunTree.nearest(stamp.get(0), Item.SEQUENCED, false);
+    private static void moveBeforeTombstones(RunTree tree, Stamp stamp, Run last, @Nullable Run left) {
+        Run sequenced = RunTree.nearest(last, Item.SEQUENCED, false);
         if (sequenced == null || left != null && RunTree.compare(sequenced, left) <= 0) {
             return;
         }
-        List<Run> runs = stamp.inOrder();
-        Run run = runs.get(runs.size() - 1);
-        while (run != null && run != left) {
+        List<Run> runs = new ArrayList<>();
+        for (Run run = last; run != null && run != left; run = RunTree.adjacent(run, false)) {
             runs.add(run);
-            run = RunTree.adjacent(run, false);
         }
-        for (int i = stamp.size(); i < runs.size(); i++) {
-            if (runs.get(i).insertion.order < stamp.order) {
-                leave(tree, runs.get(i), stamp);
+        for (Run run : runs) {
+            if (run.insertion.order < stamp.order) {
+                leave(tree, run, stamp);
             }
         }
-        for (int i = stamp.size(); i < runs.size(); i++) {
-            Run moved = runs.get(i);
+        for (Run moved : runs) {
             if (moved.insertion.order >= stamp.order) {
                 tree.remove(moved);
                 tree.insertAfter(left, moved, moved.insertion);

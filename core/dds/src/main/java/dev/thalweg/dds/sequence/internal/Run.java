@@ -29,10 +29,18 @@ public final class Run extends Item {
     List<Anchor> anchors;
     /** Whether the first sequenced removal is one that this client cannot undo. */
     boolean removedByOthers;
-    /** Whether it is one of the {@link SupersededCopies}. */
+    /** Whether it is a pending copy of units that another client has removed first. */
     boolean superseded;
-    /** What an undo has inserted in the place of this tombstone. */
-    SupersededCopies.@Nullable Copy copy;
+    /** Whether it is a pending copy of units that another client has brought back first. */
+    boolean overtaken;
+    /** Its neighbours in a chain of {@link Copies}. */
+    @Nullable
+    Run original;
+    @Nullable
+    Run copy;
+    /** Its key in {@link RunTree#named}. */
+    @Nullable
+    Long name;
     /** Temporary state while an acknowledgement compares two sets of runs. */
     byte mark;
 
@@ -89,6 +97,24 @@ public final class Run extends Item {
         return length;
     }
 
+    /** Returns the end of its chain of copies. */
+    Run newest() {
+        Run last = this;
+        while (last.copy != null) {
+            last = last.copy;
+        }
+        return last;
+    }
+
+    /** Returns whether an edit has inserted, removed or annotated it. */
+    boolean has(Stamp stamp) {
+        Link link = stamp.edit instanceof SequenceEdit.Annotate ? annotations : removals;
+        while (link != null && link.stamp != stamp) {
+            link = link.next;
+        }
+        return link != null || insertion == stamp;
+    }
+
     /** Returns the removal that takes effect first, or null if there is none. */
     @Nullable
     Stamp firstRemoval() {
@@ -126,7 +152,7 @@ public final class Run extends Item {
         rest.tags = tags;
         rest.removedByOthers = removedByOthers;
         rest.superseded = superseded;
-        rest.copy = copy;
+        rest.overtaken = overtaken;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

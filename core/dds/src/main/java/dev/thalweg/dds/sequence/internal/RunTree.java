@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A B+ tree of the runs of a sequence. It converts between positions and runs in logarithmic time, in any view. */
@@ -8,6 +9,10 @@ final class RunTree {
     Node root;
     /** The offset in its run of the unit that was found last. */
     int foundOffset;
+    /** The tombstones that a copy can name after they have left the window; see {@link Copies}. */
+    final TreeMap<Long, Run> named = new TreeMap<>();
+    /** Counts the splits that have also split other runs. */
+    int chainSplits;
 
     RunTree(int capacity) {
         this.capacity = capacity;
@@ -170,8 +175,27 @@ final class RunTree {
         insertAfter(right != null ? adjacent(right, false) : root.count == 0 ? null : edge(root, false), run, cause);
     }
 
-    /** Splits a run at an offset inside it and returns the second part. */
+    /** Splits a run and its chain of copies at an offset inside it, and returns the second part of the run. */
     Run split(Run run, int offset) {
+        Run rest = cut(run, offset);
+        Run next = rest;
+        for (Run each = run.original; each != null; each = each.original) {
+            Run part = cut(each, offset);
+            Copies.connect(part, next);
+            next = part;
+            chainSplits++;
+        }
+        Run previous = rest;
+        for (Run each = run.copy; each != null; each = each.copy) {
+            Run part = cut(each, offset);
+            Copies.connect(previous, part);
+            previous = part;
+            chainSplits++;
+        }
+        return rest;
+    }
+
+    private Run cut(Run run, int offset) {
         Node leaf = parent(run);
         if (leaf.count == capacity) {
             divide(leaf);
@@ -179,6 +203,10 @@ final class RunTree {
         }
         Run rest = run.cut(offset);
         add(leaf, run.index + 1, rest);
+        if (run.name != null) {
+            rest.name = run.name + offset;
+            named.put(rest.name, rest);
+        }
         return rest;
     }
 

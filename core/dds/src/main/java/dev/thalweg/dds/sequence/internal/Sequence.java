@@ -29,10 +29,8 @@ public final class Sequence {
     final Window window = new Window();
     final Obliterations obliterations = new Obliterations();
     final Markers markers = new Markers();
-    /** The units that recent undos have brought back. */
-    public final Reinsertions reinsertions = new Reinsertions(this);
-    /** Those of them that another client had removed first. */
-    public final SupersededCopies superseded = new SupersededCopies(this);
+    /** The units that undos and restores have brought back. */
+    public final Copies copies = new Copies(this);
     final Compaction compaction;
     final ArrayDeque<Stamp> pending = new ArrayDeque<>();
     /** The number of edits that were sent for the pending stamps. */
@@ -48,7 +46,9 @@ public final class Sequence {
     public @Nullable Inspector inspector;
     /** Gives properties the present name of this client's user. It returns its argument if nothing changes. */
     public UnaryOperator<JsonObject> rename = properties -> properties;
-    private SequenceObserver observer;
+    SequenceObserver observer;
+    /** Whether the observer is not told of changes, because they cancel out. */
+    boolean muted;
     private final Positions positions = new Positions(this);
     private final List<Run> selection = new ArrayList<>();
 
@@ -122,8 +122,9 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
+            link(stamp, insert);
         } else if (edit != null) {
-            select(edit, null, stamp);
+            select(List.of(edit), null, stamp);
             for (int i = 0; i < selection.size(); i++) {
                 Run run = selection.get(i);
                 JsonObject before = run.properties;
@@ -174,10 +175,11 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
+            link(stamp, insert);
             return;
         }
         stamp.sequenceNumber = sequenceNumber;
-        select(edit, view, stamp);
+        select(List.of(edit), view, stamp);
         inspect(edit);
         window.add(stamp, sender, reference, sequenceNumber);
         if (tracked != null) {
@@ -187,19 +189,22 @@ public final class Sequence {
             Run run = selection.get(i);
             JsonObject before = run.properties;
             Tracked recording = run.shown > 0 ? tracked : null;
-            run.removedByOthers |= recording == null && !(edit instanceof SequenceEdit.Annotate)
-                    && run.removedAt() == Stamp.PENDING;
+            if (!(edit instanceof SequenceEdit.Annotate) && run.removedAt() == Stamp.PENDING) {
+                run.removedByOthers |= recording == null;
+                copies.removing(run);
+            }
             stamp(run, stamp);
             if (recording != null) {
                 recording.tag(run, before);
             }
         }
-        for (int i = 0; i < selection.size() && !pending.isEmpty(); i++) {
-            if (selection.get(i).removedByOthers) {
-                superseded.supersede(selection.get(i));
-            }
-        }
         finishSelection(stamp);
+    }
+
+    private void link(Stamp stamp, SequenceEdit.Insert insert) {
+        if (insert.original() != null) {
+            copies.link(stamp, insert.original());
+        }
     }
 
     private void inspect(SequenceEdit edit) {
@@ -219,7 +224,6 @@ public final class Sequence {
         stamp.tracked = null;
         stamp.original = null;
         stamp.reverted = null;
-        stamp.releaseSource();
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         if (stamp.edit == null) {
@@ -229,17 +233,13 @@ public final class Sequence {
         View view = new View(self, reference, false, Integer.MAX_VALUE);
         if (stamp.edit instanceof SequenceEdit.Insert) {
             if (stamp.sentCount() > 0) {
-                SequenceEdit sent = stamp.rewritten == null ? stamp.edit : stamp.rewritten.get(0);
-                Run left = unitBefore(((SequenceEdit.Insert) sent).position(), view);
-                acknowledgeInsertion(stamp, left, reference, sequenceNumber);
+                acknowledgeInsertion(stamp, view, sequenceNumber);
             }
             return;
         }
         obliterations.remove(stamp);
         stamp.reference = reference;
-        for (SequenceEdit edit : stamp.sent()) {
-            select(edit, view, stamp);
-        }
+        select(stamp.sent(), view, stamp);
         for (int i = 0; i < selection.size(); i++) {
             selection.get(i).mark = SELECTED;
         }
@@ -274,17 +274,29 @@ public final class Sequence {
         run.mark = 0;
     }
 
-    private void acknowledgeInsertion(Stamp stamp, @Nullable Run left, int reference, int sequenceNumber) {
-        window.add(stamp, self, reference, sequenceNumber);
-        window.keep(left, sequenceNumber);
-        if (stamp.size() == 1) {
-            confirmInserted(stamp.get(0), left, stamp);
-            return;
+    /* The edits go from right to left. */
+    private void acknowledgeInsertion(Stamp stamp, View view, int sequenceNumber) {
+        List<SequenceEdit> sent = stamp.sent();
+        @Nullable Run[] lefts = new Run[sent.size()];
+        for (int splits = -1; splits != tree.chainSplits;) {
+            splits = tree.chainSplits;
+            for (int i = lefts.length - 1; i >= 0; i--) {
+                lefts[i] = unitBefore(((SequenceEdit.Insert) sent.get(i)).position(), view);
+            }
         }
-        Run previous = left;
-        for (Run run : stamp.inOrder()) {
-            confirmInserted(run, previous, stamp);
-            previous = run;
+        window.add(stamp, self, view.reference, sequenceNumber);
+        List<Run> runs = stamp.inOrder();
+        Run previous = null;
+        for (int i = lefts.length - 1, next = 0; i >= 0; i--) {
+            window.keep(lefts[i], sequenceNumber);
+            previous = next > 0 && lefts[i] == lefts[i + 1] ? previous : lefts[i];
+            for (int rest = ((SequenceEdit.Insert) sent.get(i)).length(); rest > 0 && next < runs.size();) {
+                Run run = runs.get(next++);
+                confirmInserted(run, previous, stamp);
+                copies.acknowledged(run);
+                previous = run;
+                rest -= run.length;
+            }
         }
     }
 
@@ -350,6 +362,7 @@ public final class Sequence {
         if (stamp.tracked != null) {
             stamp.tracked.renew();
         }
+        copies.rewritten();
         List<SequenceEdit> edits = Rewriting.pending(this, stamp);
         pendingSent += edits.size() - stamp.sentCount();
         stamp.rewritten = edits;
@@ -415,36 +428,43 @@ public final class Sequence {
 
     /** Removes the effect of a pending stamp. */
     void revoke(Stamp stamp) {
-        if (stamp.source != null) {
-            Originals.takeOver(this, stamp, stamp.source);
-        }
         obliterations.remove(stamp);
-        for (Run run : stamp.inOrder()) {
-            if (run.insertion != stamp) {
+        List<Run> runs = stamp.inOrder();
+        for (int i = runs.size() - 1; i >= 0 && stamp.edit instanceof SequenceEdit.Insert; i--) {
+            Reconciliation.revoking(this, runs.get(i));
+        }
+        for (Run run : runs) {
+            if (run.insertion == stamp) {
+                delete(run);
+            } else {
                 unstamp(run, stamp);
-                continue;
             }
-            if (run.shown > 0) {
-                observer.removed(RunTree.shownBefore(run), run);
-            }
-            Compaction.moveAnchors(run);
-            markers.remove(run);
-            Units.removed(run);
-            tree.remove(run);
         }
         stamp.clear();
-        stamp.releaseSource();
+    }
+
+    /** Takes a pending run out of the sequence. */
+    void delete(Run run) {
+        if (run.shown > 0 && !muted) {
+            observer.removed(RunTree.shownBefore(run), run);
+        }
+        Copies.connect(run.original, run.copy);
+        Compaction.moveAnchors(run);
+        markers.remove(run);
+        Units.removed(run);
+        tree.remove(run);
     }
 
     /** Moves a pending run directly behind another one. */
     void move(Run run, Run left) {
-        if (run.shown > 0) {
-            observer.removed(RunTree.shownBefore(run), run);
-        }
+        int from = RunTree.shownBefore(run);
+        run.insertion.scattered = true;
         tree.remove(run);
         tree.insertAfter(left, run, run.insertion);
-        if (run.shown > 0) {
-            observer.inserted(RunTree.shownBefore(run), run);
+        int to = RunTree.shownBefore(run);
+        if (run.shown > 0 && from != to) {
+            observer.removed(from, run);
+            observer.inserted(to, run);
         }
     }
 
@@ -505,14 +525,21 @@ public final class Sequence {
         }
     }
 
-    /* Adds the runs that an edit affects to the selection, splitting those at its ends. */
-    private void select(SequenceEdit edit, @Nullable View view, Stamp stamp) {
-        if (edit instanceof SequenceEdit.Remove remove) {
-            select(remove.start(), remove.end(), view);
-        } else if (edit instanceof SequenceEdit.Annotate annotate) {
-            select(annotate.start(), annotate.end(), view);
-        } else {
-            selectBetween((SequenceEdit.Obliterate) edit, view, stamp);
+    /* Selects the runs that edits affect, splitting those at their ends. That can split selected copies, too. */
+    private void select(List<SequenceEdit> edits, @Nullable View view, Stamp stamp) {
+        for (int splits = -1; splits != tree.chainSplits;) {
+            splits = tree.chainSplits;
+            selection.clear();
+            for (int i = 0; i < edits.size(); i++) {
+                if (edits.get(i) instanceof SequenceEdit.Remove remove) {
+                    select(remove.start(), remove.end(), view);
+                } else if (edits.get(i) instanceof SequenceEdit.Annotate annotate) {
+                    select(annotate.start(), annotate.end(), view);
+                } else {
+                    selectBetween((SequenceEdit.Obliterate) edits.get(i), view, stamp);
+                    return;
+                }
+            }
         }
     }
 
@@ -579,6 +606,9 @@ public final class Sequence {
         }
         for (int i = 0; i < selection.size(); i++) {
             Run run = selection.get(i);
+            if (run.firstRemoval() == stamp) {
+                copies.removed(run, stamp.sequenceNumber);
+            }
             if (run.anchors != null && run.live == 0) {
                 Anchor.slide(run);
             }
@@ -609,7 +639,7 @@ public final class Sequence {
         }
     }
 
-    private void unstamp(Run run, Stamp stamp) {
+    void unstamp(Run run, Stamp stamp) {
         if (stamp.edit instanceof SequenceEdit.Annotate) {
             run.annotations = Link.filter(run.annotations, other -> other != stamp);
             run.pendingAnnotations--;
@@ -646,7 +676,7 @@ public final class Sequence {
     void show(Run run, JsonObject properties) {
         JsonObject previous = run.properties;
         run.properties = properties;
-        if (run.shown > 0) {
+        if (run.shown > 0 && !muted) {
             observer.annotated(RunTree.shownBefore(run), run, previous);
         }
     }
@@ -654,7 +684,7 @@ public final class Sequence {
     private void refresh(Run run, Stamp cause) {
         int shown = run.shown;
         RunTree.update(run, cause);
-        if (run.shown > shown) {
+        if (run.shown > shown && !muted) {
             observer.inserted(RunTree.shownBefore(run), run);
         } else if (run.shown < shown) {
             observer.removed(RunTree.shownBefore(run), run);

@@ -21,7 +21,7 @@ import java.util.Set;
 public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends ChannelEvent> extends Withdrawal<O, E> {
     private final Kernel<O, E> kernel;
     private final OrderedEvents<E> queue;
-    /* The insertions of stored undos whose originals return. */
+    /* The insertions of undos whose originals return. */
     private final Set<Stamp> needless = new HashSet<>();
 
     /** Creates a withdrawal for a kernel and the queue of its events. */
@@ -75,9 +75,8 @@ public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends C
     protected final void discarding(List<Stamp> stamps) {
         for (Stamp stamp : stamps) {
             for (Run run : stamp.inOrder()) {
-                if (run.copy != null && run.copy.insertion().undoes > 0 && run.firstRemoval() == stamp) {
-                    needless.add(run.copy.insertion());
-                    run.copy = null;
+                if (run.copy != null && run.firstRemoval() == stamp) {
+                    needless.add(run.copy.insertion);
                 }
             }
         }

@@ -32,16 +32,18 @@ public final class Stamp extends RunSet {
     /** While it is a pending undo: the removed run that it copies, if that has pending edits. */
     @Nullable
     Run original;
-    /** While it is a pending undo of a pending removal: the units that it copies. */
+    /** If it is the insertion of a restore: the delimiter of {@link Original#exchanged}. */
     @Nullable
-    Tracked source;
+    Run exchanged;
     /** While it is a pending undo of a pending annotation: that one. */
     @Nullable
     Stamp reverted;
     /** Whether a summary had only the effect of the edit, so that its positions must be computed. */
     boolean reconstructed;
-    /** If it comes from a store: its value of {@link dev.thalweg.dds.internal.Restores#undoes}. */
-    int undoes;
+    /** Whether it is a part of an undo or a redo of this client. */
+    public boolean undoes;
+    /** Whether it is an insertion whose runs may no longer be complete, adjacent or in the order of its content. */
+    boolean scattered;
     int sequenceNumber = PENDING;
     int reference;
     /** Increases with each edit. The edits of a batch have the same sequence number. */
@@ -57,11 +59,14 @@ public final class Stamp extends RunSet {
         return sequenceNumber == PENDING;
     }
 
-    /** Lets the sequence forget the {@link #source}. */
-    void releaseSource() {
-        if (source != null) {
-            source.release();
-            source = null;
+    /** Removes the runs that no longer have this stamp from its set. */
+    void forgetUnstamped() {
+        List<Run> runs = inOrder();
+        clear();
+        for (Run run : runs) {
+            if (run.has(this)) {
+                add(run);
+            }
         }
     }
 

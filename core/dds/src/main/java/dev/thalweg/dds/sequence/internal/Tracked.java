@@ -185,35 +185,29 @@ public final class Tracked extends RunSet {
         int restored = 0;
         for (int i = 0; i < places.length; i++) {
             Run run = runs.get(i);
-            if (run.shown > 0 || run.removedByOthers || sequence.superseded.hasRemoved(run)) {
+            if (run.newest().shown > 0 || run.removedByOthers) {
                 continue;
             }
             int position = restored + (places[i] == places[nearest] ? start : places[i]);
-            Stamp copy = insertCopy(run, position, editor).insertion;
-            sequence.reinsertions.add(run, copy);
-            if (copy.pending() && run.removedAt() == Stamp.PENDING) {
-                copy.source = new Tracked(edit, sequence, behind);
-                copy.source.tag(run, run.properties);
-            }
+            insertCopy(run, position, editor);
             restored += run.length;
         }
     }
 
-    /** Inserts a copy that takes the place of a run, and returns it. */
-    static Run insertCopy(Run run, int position, Editor editor) {
+    private void insertCopy(Run run, int position, Editor editor) {
         Object content = run.content instanceof String text ? text.substring(run.start, run.start + run.length)
                 : run.content instanceof Units units ? units.copy(run.start, run.start + run.length) : run.content;
-        Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties));
+        Stamp stamp = editor.apply(new SequenceEdit.Insert(position, content, run.length, run.properties,
+                sequence.copies.name(run.newest(), Integer.MAX_VALUE, 0)));
         stamp.original = stamp.pending() && (run.pending() || run.pendingAnnotations > 0) ? run : null;
         // The editor of a matrix submits each edit at once, so that its stamp may have expired.
         Run lines = content instanceof Units units ? units.run(0) : null;
         Run copy = lines == null ? stamp.get(0) : lines;
         inherit(run, copy);
-        return copy;
     }
 
-    /** Lets a copy take the place of a tombstone for older edits and for stable positions. */
-    static void inherit(Run tombstone, Run copy) {
+    /* Lets a copy take the place of a tombstone for older edits and for stable positions. */
+    private static void inherit(Run tombstone, Run copy) {
         for (Tag tag = tombstone.tags; tag != null; tag = tag.next()) {
             if (tag.set().gap == null && !tag.set().expired) {
                 copy.tags = new Tag(tag.set(), tag.before(), tag.after(), copy.tags);

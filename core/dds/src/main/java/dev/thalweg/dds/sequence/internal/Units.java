@@ -22,6 +22,28 @@ public abstract class Units {
     /** Returns the content that replaces removed units when their removal is reverted. */
     protected abstract Units copy(int start, int end);
 
+    /** Called when the pending edits of some units have gone to those of a content from an index on. */
+    protected abstract void replaced(int start, int length, Units others, int otherStart);
+
+    /** Returns whether a unit is a pending copy of one that another client had removed first. */
+    public final boolean isSuperseded(int index) {
+        Run run = run(index);
+        return run != null && run.superseded;
+    }
+
+    /** Lets a superseded unit stay after all, together with its neighbours in the copy. */
+    public final void keep(int index) {
+        for (Run run = run(index); run != null; run = run.original) {
+            run.superseded = false;
+        }
+    }
+
+    /** Returns whether the insertion of a unit is pending. */
+    public final boolean isPending(int index) {
+        Run run = run(index);
+        return run != null && run.pending();
+    }
+
     /** Notes a new run, or the second part of one. */
     static void added(Run run) {
         if (run.content instanceof Units units) {

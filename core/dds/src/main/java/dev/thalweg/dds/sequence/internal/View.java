@@ -24,6 +24,11 @@ public final class View {
         this.limit = limit;
     }
 
+    /** Returns the sequenced state at a sequence number in the window. */
+    static View at(int sequenceNumber) {
+        return new View(null, sequenceNumber, false, Integer.MAX_VALUE);
+    }
+
     /** Returns the state in which a pending edit is sent again: the sequenced state and the older pending edits. */
     public static View before(Stamp pending) {
         return new View(null, LATEST, true, pending.order);

@@ -54,6 +54,9 @@ public final class Commit {
     /** While it is pending: the commit that it undoes or redoes. */
     @Nullable
     Commit reverts;
+    /** If it is an undo or a redo of this client: {@code Restores.undoes} and {@code Restores.count} at that time. */
+    int undoes;
+    int restores;
     /** While it is pending: whether it or an earlier one was dropped and kept, see {@link Repetition}. */
     boolean stale;
     /** While it is stale: the former value of {@link #droppedAt}. */

@@ -14,6 +14,7 @@ import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeNode;
@@ -72,6 +73,9 @@ public final class TreeKernel
 
         /** Called for a commit of another client, while the tree shows that client's view with the commit. */
         void applied(Commit commit, String clientId);
+
+        /** Returns the restores of the channel. */
+        Restores restores();
 
         /** Returns the public form of a node. */
         TreeNode wrap(Node node);
@@ -235,9 +239,22 @@ public final class TreeKernel
         retention.retained.remove(commit);
     }
 
-    /** See {@link Duplicates#repair}. */
-    public @Nullable Listener<Editor> repair(Commit restore) {
-        return duplicates.repair(restore);
+    /** See {@link Restores#reconciliation}. */
+    public boolean reconcile() {
+        if (!duplicates.due || timeline.pending.isEmpty()) {
+            return false;
+        }
+        duplicates.due = false;
+        host().changing();
+        early.clear();
+        showTrunk();
+        boolean changed = new Counterparts(timeline, duplicates, host().restores()).apply();
+        if (changed) {
+            encodePending();
+            timeline.pending.forEach(Inverse::renew);
+        }
+        host().received();
+        return changed;
     }
 
     /** Starts to record changes, unless that has been done. */
@@ -299,6 +316,7 @@ public final class TreeKernel
         }
         commit.changes = running.finish();
         commit.reverts = running.reverted;
+        noteUndo(commit);
         if (commit.changes.isEmpty()) {
             return null;
         }
@@ -347,6 +365,7 @@ public final class TreeKernel
         }
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
+        noteUndo(commit);
         addPending(commit);
         host().received();
         return operation;
@@ -629,7 +648,8 @@ public final class TreeKernel
         commit.operation = new TreeOperation(JsonObject.builder()
                 .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
                 .put("changeset", new JsonArray(changeset))
-                .put("version", repetition.anyStale() ? STALE_VERSION : VERSION).build(), commit);
+                .put("version", repetition.anyStale() ? STALE_VERSION : VERSION)
+                .putIfPresent(Restores.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
         return commit.operation;
     }
 
@@ -645,6 +665,11 @@ public final class TreeKernel
                         + " has another effect than the edit");
             }
         }
+    }
+
+    private void noteUndo(Commit commit) {
+        commit.undoes = host().restores().undoes;
+        commit.restores = host().restores().count();
     }
 
     private void addPending(Commit commit) {

@@ -1,0 +1,68 @@
+package dev.thalweg.dds.counter;
+
+import dev.thalweg.dds.counter.CounterOperation.Increment;
+import dev.thalweg.dds.internal.Restores;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The pending undos and redos of a counter. They are dropped if another client has reverted the same increment. */
+@SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
+final class PendingUndos {
+    private static final class Undo {
+        final Increment increment;
+        /* See Restores.undoes and Restores.count. */
+        final int undoes;
+        final int count;
+        /* Whether another client has undone the same restore. */
+        boolean repeated;
+
+        Undo(Increment increment, Restores restores) {
+            this.increment = increment;
+            undoes = restores.undoes;
+            count = restores.count();
+        }
+    }
+
+    private final Restores restores;
+    private final List<Undo> undos = new ArrayList<>(0);
+
+    PendingUndos(Restores restores) {
+        this.restores = restores;
+    }
+
+    /** Called for each local increment, and again if a withdrawal puts it back. */
+    void local(Increment increment) {
+        if (restores.undoes > 0) {
+            undos.add(new Undo(increment, restores));
+        }
+    }
+
+    /** Called for an increment of another client that undoes the edit with a sequence number. */
+    void remote(int undoes) {
+        undos.forEach(undo -> undo.repeated |= undo.undoes == undoes);
+    }
+
+    void acknowledged(Increment increment) {
+        for (int i = 0; i < undos.size(); i++) {
+            if (undos.get(i).increment == increment) {
+                restores.doubled |= isNeedless(undos.get(i));
+                // Those before it were rolled back.
+                for (; i >= 0; i--) {
+                    undos.remove(i);
+                }
+                return;
+            }
+        }
+    }
+
+    /** Removes and returns the increments whose effect another client has had. */
+    List<Increment> takeNeedless() {
+        List<Increment> needless = new ArrayList<>();
+        undos.removeIf(undo -> isNeedless(undo) && needless.add(undo.increment));
+        return needless;
+    }
+
+    private boolean isNeedless(Undo undo) {
+        return undo.repeated || restores.haveReverted(undo.undoes, undo.count);
+    }
+}

@@ -1,0 +1,87 @@
+// Fluid's client and a released one edit a text and a matrix in which the current client removes and undoes.
+// Prints the name of each case.
+// usage: node undo.mjs MODULE RELEASED_MODULE PORT
+import "./navigator.mjs";
+import assert from "node:assert/strict";
+import { resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import { SharedMatrix } from "@fluidframework/matrix/legacy";
+import { SharedString } from "@fluidframework/sequence/legacy";
+import { TinyliciousClient } from "@fluidframework/tinylicious-client";
+import { WebSocket as webSocket } from "ws";
+
+const [current, earlier, port] = process.argv.slice(2);
+const id = `undo-${crypto.randomUUID()}`;
+
+async function open(module, user) {
+  const thalweg = await import(pathToFileURL(resolve(module)));
+  const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket,
+    tokenProvider: new thalweg.InsecureTokenProvider("12345", user) });
+  const container = await client.open(id, { initialObjects: { text: thalweg.SharedString, table: thalweg.SharedMatrix } }, {
+    initialize({ text, table }) {
+      text.insertText(0, "We ship in 9 days.");
+      table.insertCols(0, 2);
+      table.insertRows(0, 1);
+    },
+  });
+  await container.connected();
+  return { client, container, ...container.initialObjects };
+}
+
+const ada = await open(current, "Ada");
+const released = await open(earlier, "Bob");
+const fluid = (await new TinyliciousClient({ connection: { port: Number(port), domain: "http://127.0.0.1" } })
+  .getContainer(id, { initialObjects: { text: SharedString, table: SharedMatrix } }, "2")).container.initialObjects;
+
+async function allShow(...expected) {
+  const show = ({ text, table }) => [text.getText(),
+    ...Array.from({ length: table.rowCount }, (_, row) => `${table.getCell(row, 0)} ${table.getCell(row, 1)}`)];
+  const differs = (each) => String(show(each)) !== String(expected);
+  for (let i = 0; i < 1000 && ([ada, released, fluid].some(differs) || ada.container.dirty); i++) await sleep(20);
+  for (const each of [ada, released, fluid]) assert.deepEqual(show(each), expected);
+}
+
+async function removeAll() {
+  ada.text.removeText(0, ada.text.getLength());
+  ada.table.removeRows(0, 1);
+  await sleep(0);
+}
+
+function undoAll() {
+  while (ada.text.getLength() === 0 || ada.table.rowCount === 0) assert.ok(ada.container.undo());
+}
+
+ada.container.disconnect();
+await removeAll();
+undoAll();
+fluid.text.insertText(3, "never ");
+fluid.table.setCell(0, 0, "rope");
+released.text.replaceText(11, 12, "30");
+released.table.setCell(0, 1, 4);
+await released.container.synced();
+for (let i = 0; i < 1000 && released.table.getCell(0, 0) !== "rope"; i++) await sleep(20);
+ada.container.connect();
+await allShow("We never ship in 30 days.", "rope 4");
+console.log("cancelled");
+
+await removeAll();
+await allShow("");
+undoAll();
+await allShow("We never ship in 30 days.", "rope 4");
+console.log("named");
+
+const point = ada.container.sequenceNumber;
+await removeAll();
+await allShow("");
+ada.container.disconnect();
+undoAll();
+ada.text.insertText(20, "long ");
+await released.client.restore(id, point);
+for (let i = 0; i < 1000 && (fluid.table.rowCount === 0 || released.table.rowCount === 0); i++) await sleep(20);
+fluid.text.removeText(3, 9);
+released.table.setCell(0, 1, 5);
+ada.container.connect();
+await allShow("We ship in 30 long days.", "rope 5");
+console.log("restored");
+process.exit(0);
