@@ -3,6 +3,7 @@ package dev.thalweg.server;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.session.internal.FailureLog;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 
@@ -112,8 +113,13 @@ public interface ServerMonitor {
     /** Called when a token of a WebSocket or request was rejected. */
     default void refused(TokenError reason) {}
 
-    /** Called after an error that affects one document. The default implementation logs it. */
+    /**
+     * Called after an error that affects one document. The default implementation logs it, unless another monitor has
+     * done so. Further errors with the same cause are summarized once a minute.
+     */
     default void failed(DocumentKey document, String message, Throwable cause) {
-        System.getLogger(ServerMonitor.class.getName()).log(System.Logger.Level.ERROR, message, cause);
+        if (FailureLog.SHARED.isNew(message, cause)) {
+            System.getLogger(ServerMonitor.class.getName()).log(System.Logger.Level.ERROR, message, cause);
+        }
     }
 }

@@ -56,6 +56,7 @@ class SettingsPageTest {
         all.put("origin", List.of("every web site", "demos can be embedded"));
         all.put("metrics", List.of("127.0.0.1:7071", "metrics are not public"));
         all.put("log-format", List.of("text", "people read the log of a new service"));
+        all.put("log-level", List.of("info", "it shows outages and their ends"));
         all.put("audit-log", List.of("the log", "no action is missing without configuration"));
         all.put("tls-certificate", List.of("none", "a proxy often encrypts connections"));
         all.put("tls-key", List.of("none", "the same"));

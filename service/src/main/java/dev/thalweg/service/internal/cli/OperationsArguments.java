@@ -1,5 +1,8 @@
 package dev.thalweg.service.internal.cli;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import dev.thalweg.server.TlsFiles;
 import dev.thalweg.service.operations.Logs;
 import dev.thalweg.service.operations.Metrics;
@@ -9,10 +12,18 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /** The options for metrics, logs, encryption and shutdown. */
 final class OperationsArguments {
+    enum LogLevel {
+        ERROR,
+        WARN,
+        INFO,
+        DEBUG
+    }
+
     private static final String DEFAULT = "127.0.0.1:7071";
     private static final int MAX_DRAIN = 3600;
 
@@ -22,6 +33,9 @@ final class OperationsArguments {
 
     @Option(names = "--log-format", paramLabel = "FORMAT", defaultValue = "TEXT", description = "'text', or 'json' for an object per line (default text).")
     private Logs.Format format = Logs.Format.TEXT;
+
+    @Option(names = "--log-level", paramLabel = "LEVEL", description = "'error', 'warn', 'info' or 'debug' (default info). The audit log is always complete.")
+    private @Nullable LogLevel level;
 
     @Option(names = "--tls-certificate", paramLabel = "FILE", description = "Certificate in PEM format, followed by those of its issuers, for encrypted connections. A renewed file is used without a restart.")
     private @Nullable Path certificate;
@@ -56,6 +70,28 @@ final class OperationsArguments {
             System.err.println(notice);
         } else {
             System.getLogger("dev.thalweg.service.Main").log(System.Logger.Level.INFO, notice);
+        }
+    }
+
+    /** Applies the level of the log, if one was chosen. */
+    void setLogLevel() {
+        if (level == null) {
+            return;
+        }
+        if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
+            throw new IllegalArgumentException("--log-level needs Logback on the class path");
+        }
+        Level chosen = Level.toLevel(level.name());
+        if (level == LogLevel.DEBUG) {
+            // Libraries would write tokens and the contents of documents to a debug log.
+            context.getLogger("dev.thalweg").setLevel(chosen);
+            return;
+        }
+        for (Logger logger : context.getLoggerList()) {
+            Level own = logger.getLevel();
+            if (own != null && !own.isGreaterOrEqual(chosen) && !logger.getName().equals("audit")) {
+                logger.setLevel(chosen);
+            }
         }
     }
 

@@ -16,6 +16,7 @@ import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.session.Committer;
+import dev.thalweg.server.session.internal.FailureLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -133,8 +134,10 @@ public final class RestRoutes {
         } catch (ProtocolException e) {
             throw new Refusal(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {
-            System.getLogger(RestRoutes.class.getName()).log(System.Logger.Level.ERROR, "cannot respond to "
-                    + request.method() + " " + String.join("/", path), e);
+            String message = "cannot respond to " + request.method() + " " + String.join("/", path);
+            if (FailureLog.SHARED.isNew(message, e)) {
+                System.getLogger(RestRoutes.class.getName()).log(System.Logger.Level.ERROR, message, e);
+            }
             String problem = store.full();
             if (problem != null) {
                 return RestResponse.busy(503, problem, RETRY_SECONDS);
