@@ -105,7 +105,7 @@ final class TestCluster implements AutoCloseable {
     /* Several nodes start at the same time. */
     private static final Duration START = Duration.ofMinutes(3);
 
-    final PostgresSettings database = TestDatabase.create();
+    final PostgresSettings database;
     final List<Node> nodes = new ArrayList<>();
     private final List<Balancer> balancers = new ArrayList<>();
     /* Whether failures are detected later, so that a busy machine does not cause any. */
@@ -113,7 +113,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts a cluster and waits until all nodes have joined. */
     TestCluster(int count) throws IOException, SQLException {
-        this(count, false, true, null);
+        this(TestDatabase.create(), count, false, true, null);
     }
 
     /**
@@ -122,21 +122,28 @@ final class TestCluster implements AutoCloseable {
      * @param jar of another release, or null for the current classes
      */
     static TestCluster withDefaults(int count, @Nullable String jar) throws IOException, SQLException {
-        return new TestCluster(count, false, false, jar);
+        return new TestCluster(TestDatabase.create(), count, false, false, jar);
     }
 
     /** Starts a cluster that moves documents only when their node stops or fails, and not to balance the load. */
     static TestCluster withoutRebalancing(int count) throws IOException, SQLException {
-        return new TestCluster(count, false, true, null, "-Dpekko.cluster.sharding.rebalance-interval=1h");
+        return new TestCluster(TestDatabase.create(), count, false, true, null,
+                "-Dpekko.cluster.sharding.rebalance-interval=1h");
     }
 
     /** Starts a cluster whose nodes can be isolated. */
     static TestCluster withRelays(int count) throws IOException, SQLException {
-        return new TestCluster(count, true, true, null);
+        return new TestCluster(TestDatabase.create(), count, true, true, null);
     }
 
-    private TestCluster(int count, boolean relayed, boolean patient, @Nullable String jar, String... javaOptions)
-            throws IOException, SQLException {
+    /** Starts a cluster on a database of the caller. */
+    static TestCluster on(PostgresSettings database, int count) throws IOException {
+        return new TestCluster(database, count, false, true, null);
+    }
+
+    private TestCluster(PostgresSettings database, int count, boolean relayed, boolean patient, @Nullable String jar,
+            String... javaOptions) throws IOException {
+        this.database = database;
         this.patient = patient;
         for (int i = 0; i < count; i++) {
             nodes.add(new Node(i, relayed));

@@ -16,6 +16,7 @@ import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.LockRequest;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.wire.ServerFrames;
@@ -53,7 +54,10 @@ final class DocumentSession implements Ordering.Results {
     private final List<Newcomer> locking = new ArrayList<>();
     /* As it is stored. */
     private StoredLock lock;
+    private final double created;
     private @Nullable String lastMessage;
+    /* The sequence number of that message. */
+    private volatile int persisted;
     private @Nullable Subscription noopTimer;
     private @Nullable Subscription evictionTimer;
     private @Nullable Subscription idleTimer;
@@ -71,6 +75,8 @@ final class DocumentSession implements Ordering.Results {
         this.ordering = new Ordering(context, key, this.loop, document, this);
         this.lock = document.lock();
         this.lastMessage = document.lastMessage();
+        created = document.created();
+        persisted = document.sequencer().sequenceNumber();
         this.gone = gone;
         proposals = new ProposedSummaries(context, key, this.loop, ordering, this::isThalweg);
         summaries = new SummarySchedule(context, key, this.loop, ordering, this::tellThalweg);
@@ -88,6 +94,22 @@ final class DocumentSession implements Ordering.Results {
 
     String documentId() {
         return key.documentId();
+    }
+
+    /** Returns whether a store lacks this document or its last messages. Blocks; can be called on any thread. */
+    boolean isLostBy(DocumentStore store) throws StoreException {
+        int known = persisted;
+        DocumentStore.Header header = store.header(key);
+        return header == null || header.created() != created || header.headSequenceNumber() < known;
+    }
+
+    /** Disconnects all clients, because the store has lost what they have received. */
+    void lost() {
+        if (!over) {
+            fail("document " + key + " is restarted from storage",
+                    new StoreException("it was deleted, or the database has lost its last operations"),
+                    "The document is being restarted");
+        }
     }
 
     /** Accepts or rejects a connection. */
@@ -299,6 +321,7 @@ final class DocumentSession implements Ordering.Results {
 
     private void broadcast(OpBatch batch) {
         lastMessage = batch.last();
+        persisted = batch.lastSequenceNumber();
         if (batch.operations() > 0) {
             context.monitor().edited(batch.edits(key, context.now()));
         }

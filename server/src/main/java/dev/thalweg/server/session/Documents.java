@@ -10,6 +10,7 @@ import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.session.internal.RewriteRequest;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.StoreException;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class Documents implements DocumentHost {
     @Override
     public void connect(DocumentKey key, Newcomer newcomer) {
         Entry entry = entries.computeIfAbsent(key, absent -> new Entry(absent, newcomer.documentLoop()));
-        entry.loop.run(() -> entry.connect(newcomer));
+        entry.loop.run(() -> entry.arrive(newcomer));
     }
 
     /**
@@ -174,6 +175,36 @@ public final class Documents implements DocumentHost {
         Entry(DocumentKey key, Loop loop) {
             this.key = key;
             this.loop = loop;
+        }
+
+        /*
+         * A shared database can lose a document while it is open: in a failover to a standby server that lags behind, or
+         * when another process deletes it. The next write would notice that, but a newcomer receives messages before.
+         */
+        void arrive(Newcomer newcomer) {
+            DocumentSession open = session;
+            if (open == null || gone || stopping || !(store instanceof FencedStore)) {
+                connect(newcomer);
+                return;
+            }
+            context.workers().execute(() -> {
+                boolean lost = isLost(open);
+                loop.execute(() -> {
+                    if (lost) {
+                        open.lost();
+                    }
+                    connect(newcomer);
+                });
+            });
+        }
+
+        private boolean isLost(DocumentSession open) {
+            try {
+                return open.isLostBy(store);
+            } catch (StoreException | RuntimeException e) {
+                // The store reports its outage, during which open documents stay readable.
+                return false;
+            }
         }
 
         void connect(Newcomer newcomer) {

@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param sequencer continues after the last persisted message, even if the checkpoint is older
  * @param lastMessage the text of that message, or null when there is none
  * @param unanswered summarize messages that were neither accepted nor rejected
+ * @param created tells it from other documents with its name
  */
 record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, List<SequencedMessage> unanswered,
-        StoredLock lock) {
+        StoredLock lock, double created) {
     private static final int PAGE = 2000;
 
     /** Loads a document, or returns null when it does not exist. Blocks. */
@@ -64,7 +65,7 @@ record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, List<Se
         }
         List<LoggedMessage> last = store.messages(document, sequencer.sequenceNumber() - 1, Integer.MAX_VALUE, 1);
         return new LoadedDocument(sequencer, last.isEmpty() ? null : last.get(0).json(),
-                summaries.unanswered(document), StoredLock.of(header));
+                summaries.unanswered(document), StoredLock.of(header), header.created());
     }
 
     private static StoreException gap(DocumentKey document, Sequencer sequencer) {

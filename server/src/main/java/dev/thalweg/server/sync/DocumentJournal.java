@@ -5,6 +5,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -122,7 +123,14 @@ final class DocumentJournal implements Journal {
 
     @Override
     public void save(String stream, int version, byte[] snapshot, Outcome<StreamExtent> outcome) {
-        call(outcome, back -> journal.save(stream, version, snapshot, back));
+        call(Outcome.<StreamExtent>then(outcome, saved -> {
+            if (saved.version() == 0 || saved.version() >= version) {
+                outcome.succeeded(saved);
+            } else {
+                // A failover has lost records that the snapshot contains. Nothing could follow it without their versions.
+                append(stream, saved.version(), Collections.nCopies(version - saved.version(), new byte[1]), outcome);
+            }
+        }), back -> journal.save(stream, version, snapshot, back));
     }
 
     @Override

@@ -26,6 +26,7 @@ final class OpenDocuments implements AutoCloseable {
     /** A document. Its monitor protects it. */
     private static final class Opened {
         private @Nullable StoredDocument document;
+        private double created;
         private long used = System.nanoTime();
         private boolean closed;
 
@@ -74,8 +75,17 @@ final class OpenDocuments implements AutoCloseable {
         entry.used = System.nanoTime();
         boolean complete = false;
         try {
+            DocumentStore.Header header = store.header(key);
             StoredDocument document = entry.document;
+            if (document != null && (header == null || header.created() != entry.created
+                    || header.headSequenceNumber() < document.container().sequenceNumber())) {
+                // Another process has deleted it, or a failover has lost it or its last operations.
+                document.close();
+                document = null;
+                entry.document = null;
+            }
             if (document == null) {
+                entry.created = header == null ? 0 : header.created();
                 document = StoredDocument.open(store, key);
                 entry.document = document;
             } else {

@@ -1,5 +1,7 @@
 package dev.thalweg.service.postgres;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.thalweg.testkit.process.ChildProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -57,6 +59,28 @@ public final class RestartableServer implements AutoCloseable {
                 "primary_conninfo = 'host=127.0.0.1 port=" + port + " user=postgres application_name=standby'\n");
         start();
         return new RestartableServer(copy);
+    }
+
+    /** Waits until this standby server has everything that another one has written. */
+    public void awaitReplicationOf(RestartableServer primary) throws SQLException {
+        String position = TestDatabase.query(TestDatabase.plain(primary.settings()), "SELECT pg_current_wal_flush_lsn()");
+        await().atMost(TestDatabase.START).until(() -> holds("pg_last_wal_replay_lsn() >= '" + position + "'"));
+    }
+
+    /** Makes this standby server lag behind: it receives nothing from now on. */
+    public void stopReplication() throws SQLException {
+        execute("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
+        await().atMost(TestDatabase.START).until(() -> holds("NOT EXISTS (SELECT FROM pg_stat_wal_receiver)"));
+    }
+
+    private boolean holds(String condition) throws SQLException {
+        return "t".equals(TestDatabase.query(TestDatabase.plain(settings()), "SELECT " + condition));
+    }
+
+    /** Returns the settings for this server and its standby. */
+    public PostgresSettings settingsWith(RestartableServer standby) {
+        return new PostgresSettings("postgresql://127.0.0.1:" + port + ",127.0.0.1:" + standby.port + "/postgres",
+                "postgres", null);
     }
 
     /** Sends a signal such as STOP or CONT to all its processes. */

@@ -30,13 +30,6 @@ class SwitchoverTest {
         service.addUser();
     }
 
-    /* Replication is asynchronous, so that a standby that lags behind would lose edits. */
-    private static void awaitReplication(RestartableServer primary, RestartableServer standby) throws Exception {
-        String position = query(plain(primary.settings()), "SELECT pg_current_wal_flush_lsn()");
-        await().atMost(LIMIT).until(() -> "t"
-                .equals(query(plain(standby.settings()), "SELECT pg_last_wal_replay_lsn() >= '" + position + "'")));
-    }
-
     @Test
     void continuesOnTheStandbyAfterASwitchoverAndAfterAFailure() throws Exception {
         try (RestartableServer first = new RestartableServer(folder.resolve("first"));
@@ -48,12 +41,12 @@ class SwitchoverTest {
             try (HostedService service = new HostedService(all)) {
                 service.edit();
                 service.synced();
-                awaitReplication(first, second);
+                second.awaitReplicationOf(first);
                 first.stop();
                 service.edit();
                 second.execute("SELECT pg_promote()");
                 recovers("a switchover", service);
-                awaitReplication(second, third);
+                third.awaitReplicationOf(second);
                 second.signal("STOP");
                 try {
                     service.edit();

@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the revocations of a service without accounts in its journal, one JSON object per record. */
 public final class JournalAuthority implements Authority, AutoCloseable {
@@ -26,8 +27,8 @@ public final class JournalAuthority implements Authority, AutoCloseable {
     private final SharedJournal journal;
     private final LongSupplier clock;
     private final CountDownLatch closed = new CountDownLatch(1);
-    /* The last record that was read. Guarded by this. */
-    private int version;
+    /* The last record that was read or written. Guarded by this. */
+    private @Nullable JournalEntry last;
 
     /** @param clock returns milliseconds since 1970 */
     public JournalAuthority(Revocations revocations, SharedJournal journal, LongSupplier clock) {
@@ -41,19 +42,27 @@ public final class JournalAuthority implements Authority, AutoCloseable {
         return revocations;
     }
 
-    /** Reads the new records. Returns whether there were any. */
+    /** Reads the new records. Returns whether the journal has changed. */
     public synchronized boolean read() throws IOException {
-        int before = version;
-        List<JournalEntry> page;
-        do {
-            int after = version;
-            page = journal.ask((open, outcome) -> open.read(STREAM, after, PAGE, outcome));
-            for (JournalEntry entry : page) {
-                add(entry);
-                version = entry.version();
+        boolean found = false;
+        while (true) {
+            JournalEntry known = last;
+            int after = known == null ? 0 : known.version() - 1;
+            List<JournalEntry> page = journal.ask((open, outcome) -> open.read(STREAM, after, PAGE, outcome));
+            if (known != null && (page.isEmpty() || !page.getFirst().equals(known))) {
+                // A failover has lost records, and their versions are given out again.
+                last = null;
+                found = true;
+                continue;
             }
-        } while (!page.isEmpty());
-        return version > before;
+            List<JournalEntry> added = known == null ? page : page.subList(1, page.size());
+            if (added.isEmpty()) {
+                return found;
+            }
+            added.forEach(this::add);
+            last = added.getLast();
+            found = true;
+        }
     }
 
     private void add(JournalEntry entry) {
@@ -80,14 +89,16 @@ public final class JournalAuthority implements Authority, AutoCloseable {
     }
 
     private synchronized Revocation append(Revocation.Target target) throws IOException {
+        // The version alone would not show that the last record has been replaced.
+        read();
         while (true) {
             Revocation revocation = revocation(target, clock.getAsLong());
             byte[] record = Utf8.encode(JsonObject.builder().put("user", target.user()).put("tenant", target.tenant())
                     .put("document", target.document()).put("time", revocation.time()).build().toJson());
-            int expected = version;
+            int expected = last == null ? 0 : last.version();
             try {
                 journal.<StreamExtent>ask((open, outcome) -> open.append(STREAM, expected, List.of(record), outcome));
-                version++;
+                last = new JournalEntry.Intact(expected + 1, record);
                 revocations.add(revocation);
                 return revocation;
             } catch (IOException e) {

@@ -50,6 +50,19 @@ class JournalAuthorityTest {
     }
 
     @Test
+    void revocationsContinueAfterAFailoverHasLostRecords() throws Exception {
+        JournalAuthority one = node();
+        one.revoke(Authority.target("acme", "ada", null));
+        journal.<StreamExtent>ask((open, outcome) -> open.delete("revocations", outcome));
+        one.revoke(Authority.target("acme", "bob", null));
+        journal.<StreamExtent>ask((open, outcome) -> open.delete("revocations", outcome));
+        // It gets the version of the lost record.
+        node().revoke(Authority.target("acme", "cem", null));
+        one.revoke(Authority.target("acme", "dan", null));
+        assertThat(List.of("ada", "bob", "cem", "dan")).allMatch(user -> rejects(one, user));
+    }
+
+    @Test
     void aRecordThatCannotBeReadHidesNoOthers() throws Exception {
         journal.<StreamExtent>ask((open, outcome) -> open.append("revocations", 0, List.of(new byte[3]), outcome));
         node().revoke(Authority.target("acme", "ada", null));

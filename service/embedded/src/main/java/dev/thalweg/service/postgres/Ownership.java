@@ -1,6 +1,9 @@
 package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.DocumentKey;
+import java.security.SecureRandom;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +15,34 @@ import org.jspecify.annotations.Nullable;
  * it from a second writer.
  */
 final class Ownership {
-    /** The key of a document's row, and the epoch with which it is written. */
-    record Claim(long row, long epoch) {}
+    /**
+     * A document's row, and the epoch with which it is written. The key alone does not identify it: a standby server that
+     * lacks the row gives its key to the next document.
+     */
+    record Claim(DocumentKey document, double created, long row, long epoch) {
+        /** Selects the row of a claim. */
+        static final String CONDITION = "key = ? AND epoch = ? AND tenant = ? AND id = ? AND created = ?";
+
+        /** Sets the parameters of the {@link #CONDITION}. */
+        void bind(PreparedStatement statement, int first) throws SQLException {
+            statement.setLong(first, row);
+            statement.setLong(first + 1, epoch);
+            statement.setString(first + 2, document.tenantId());
+            statement.setString(first + 3, document.documentId());
+            statement.setDouble(first + 4, created);
+        }
+    }
+
+    /*
+     * Random, because a standby server that lacks the last increment would give out the same epoch again. Earlier releases
+     * increment it, for which the range leaves room.
+     */
+    static long newEpoch() {
+        return RANDOM.nextLong(1L << 62);
+    }
 
     private static final int MAX = 50_000;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Map<DocumentKey, Claim> claims = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -30,8 +57,8 @@ final class Ownership {
         return claims.get(document);
     }
 
-    synchronized void put(DocumentKey document, Claim claim) {
-        claims.put(document, claim);
+    synchronized void put(Claim claim) {
+        claims.put(claim.document(), claim);
     }
 
     synchronized void forget(DocumentKey document) {

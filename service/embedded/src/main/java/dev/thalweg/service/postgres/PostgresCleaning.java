@@ -72,8 +72,16 @@ final class PostgresCleaning {
         });
     }
 
-    boolean compress(DocumentKey document, long key, Segment segment) throws StoreException {
-        return change("compress messages of " + document, connection -> segment.replaceRows(connection, key));
+    boolean compress(Ownership.Claim claim, Segment segment) throws StoreException {
+        return change("compress messages of " + claim.document(), connection -> {
+            try (PreparedStatement select = connection
+                    .prepareStatement("SELECT 1 FROM document WHERE " + Ownership.Claim.CONDITION + " FOR KEY SHARE")) {
+                claim.bind(select, 1);
+                try (ResultSet row = select.executeQuery()) {
+                    return row.next() && segment.replaceRows(connection, claim.row());
+                }
+            }
+        });
     }
 
     void replaceLog(DocumentKey document, List<LoggedMessage> messages) throws StoreException {
@@ -82,11 +90,12 @@ final class PostgresCleaning {
         var unused = change("replace the log of " + document, connection -> {
             long key;
             try (PreparedStatement update = connection.prepareStatement("UPDATE document SET head = ?,"
-                    + " epoch = epoch + 1 WHERE tenant = ? AND id = ? AND head < ? RETURNING key")) {
+                    + " epoch = ? WHERE tenant = ? AND id = ? AND head < ? RETURNING key")) {
                 update.setInt(1, last);
-                update.setString(2, document.tenantId());
-                update.setString(3, document.documentId());
-                update.setInt(4, first);
+                update.setLong(2, Ownership.newEpoch());
+                update.setString(3, document.tenantId());
+                update.setString(4, document.documentId());
+                update.setInt(5, first);
                 try (ResultSet row = update.executeQuery()) {
                     if (!row.next()) {
                         throw new SQLException("it does not exist, or has operations after " + first);

@@ -115,9 +115,13 @@ public final class PostgresStore
 
     @Override
     public @Nullable Header claim(DocumentKey document) throws StoreException {
-        return readers.one("UPDATE document SET epoch = epoch + 1 WHERE tenant = ? AND id = ?"
-                + " RETURNING created, head, checkpoint, key, epoch", statement -> named(statement, document), row -> {
-                    ownership.put(document, new Ownership.Claim(row.getLong(4), row.getLong(5)));
+        return readers.one("UPDATE document SET epoch = ? WHERE tenant = ? AND id = ?"
+                + " RETURNING created, head, checkpoint, key, epoch", statement -> {
+                    statement.setLong(1, Ownership.newEpoch());
+                    statement.setString(2, document.tenantId());
+                    statement.setString(3, document.documentId());
+                }, row -> {
+                    ownership.put(new Ownership.Claim(document, row.getDouble(1), row.getLong(4), row.getLong(5)));
                     return header(row);
                 });
     }
@@ -191,18 +195,20 @@ public final class PostgresStore
     }
 
     private boolean compress(DocumentKey document) throws StoreException {
-        record Rows(long key, int first, int last) {}
+        record Rows(Ownership.Claim claim, int first, int last) {}
         Rows rows = !database.compression().check() ? null
-                : readers.one("SELECT key, coalesce((SELECT min(seq) FROM op WHERE document = key), head), head"
-                        + " FROM document WHERE tenant = ? AND id = ?", statement -> named(statement, document),
-                        row -> new Rows(row.getLong(1), row.getInt(2), row.getInt(3)));
+                : readers.one("SELECT created, key, epoch, coalesce((SELECT min(seq) FROM op WHERE document = key),"
+                        + " head), head FROM document WHERE tenant = ? AND id = ?",
+                        statement -> named(statement, document),
+                        row -> new Rows(new Ownership.Claim(document, row.getDouble(1), row.getLong(2), row.getLong(3)),
+                                row.getInt(4), row.getInt(5)));
         if (rows == null) {
             return false;
         }
         LogRange range = Segment.next(rows.first(), rows.last());
         Segment segment = range == null ? null : Segment.of(rows(document, range));
-        // The key was read first: if the document has been replaced since, nothing has that key.
-        return segment != null && cleaning.compress(document, rows.key(), segment);
+        // The claim was read first: if the document has got other messages with these numbers since, it does not match.
+        return segment != null && cleaning.compress(rows.claim(), segment);
     }
 
     private static LoggedMessage message(ResultSet row) throws SQLException {

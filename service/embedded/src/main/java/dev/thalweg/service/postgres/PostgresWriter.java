@@ -46,11 +46,12 @@ final class PostgresWriter implements AutoCloseable {
         append = connection.prepareStatement(AppendRows.SQL);
         appendOne = connection.prepareStatement(AppendRows.SQL_ONE);
         create = connection
-                .prepareStatement("INSERT INTO document (tenant, id, created) VALUES (?, ?, ?) RETURNING key");
-        find = connection.prepareStatement("SELECT key, epoch, head FROM document WHERE tenant = ? AND id = ?");
+                .prepareStatement("INSERT INTO document (tenant, id, created, epoch) VALUES (?, ?, ?, ?) RETURNING key");
+        find = connection
+                .prepareStatement("SELECT created, key, epoch, head FROM document WHERE tenant = ? AND id = ?");
         touch = connection.prepareStatement(
-                "UPDATE document SET checkpoint = coalesce(?, checkpoint) WHERE key = ? AND epoch = ?");
-        share = connection.prepareStatement("SELECT 1 FROM document WHERE key = ? FOR KEY SHARE");
+                "UPDATE document SET checkpoint = coalesce(?, checkpoint) WHERE " + Ownership.Claim.CONDITION);
+        share = connection.prepareStatement("SELECT key FROM document WHERE tenant = ? AND id = ? FOR KEY SHARE");
         put = connection.prepareStatement(
                 "INSERT INTO object (document, id, kind, bytes) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING");
         setRef = connection.prepareStatement("INSERT INTO ref (document, name, target) VALUES (?, ?, ?)"
@@ -75,14 +76,12 @@ final class PostgresWriter implements AutoCloseable {
                     case Create created -> create(created);
                     case Append appended -> rows = append(appended, rows);
                     case Put objects -> {
-                        long row = claim(objects.document()).row();
                         // An object that exists already locks nothing, and could be deleted before its time is stored.
-                        share.setLong(1, row);
-                        share.execute();
+                        long row = share(objects.document());
                         put(row, objects.objects());
                         uploaded(row, objects.objects());
                     }
-                    case SetRef ref -> setRef(claim(ref.document()).row(), ref.name(), ref.commit());
+                    case SetRef ref -> setRef(share(ref.document()), ref.name(), ref.commit());
                 }
             }
             execute(rows);
@@ -135,6 +134,8 @@ final class PostgresWriter implements AutoCloseable {
     private void create(Create write) throws SQLException, StoreException {
         named(create, write.document());
         create.setDouble(3, write.now());
+        long epoch = Ownership.newEpoch();
+        create.setLong(4, epoch);
         long row;
         try (ResultSet key = create.executeQuery()) {
             key.next();
@@ -145,7 +146,7 @@ final class PostgresWriter implements AutoCloseable {
             }
             throw e;
         }
-        ownership.put(write.document(), new Ownership.Claim(row, 0));
+        ownership.put(new Ownership.Claim(write.document(), write.now(), row, epoch));
         put(row, write.objects());
         setRef(row, write.document().documentId(), write.ref());
     }
@@ -155,8 +156,7 @@ final class PostgresWriter implements AutoCloseable {
         AppendRows next = rows;
         if (write.messages().isEmpty()) {
             touch.setString(1, write.checkpoint());
-            touch.setLong(2, claim.row());
-            touch.setLong(3, claim.epoch());
+            claim.bind(touch, 2);
             if (touch.executeUpdate() == 0) {
                 throw taken(write.document());
             }
@@ -168,9 +168,21 @@ final class PostgresWriter implements AutoCloseable {
             }
         }
         if (write.ref() != null) {
-            setRef(claim.row(), write.document().documentId(), write.ref());
+            // The claim is checked before the transaction is committed.
+            setRef(share(write.document()), write.document().documentId(), write.ref());
         }
         return next;
+    }
+
+    /* Returns the key of a document, which stays valid until the transaction ends. */
+    private long share(DocumentKey document) throws SQLException, StoreException {
+        named(share, document);
+        try (ResultSet row = share.executeQuery()) {
+            if (!row.next()) {
+                throw missing(document);
+            }
+            return row.getLong(1);
+        }
     }
 
     private void execute(AppendRows rows) throws SQLException {
@@ -224,7 +236,7 @@ final class PostgresWriter implements AutoCloseable {
         if (found == null) {
             throw missing(document);
         }
-        ownership.put(document, found.claim);
+        ownership.put(found.claim);
         return found.claim;
     }
 
@@ -233,7 +245,8 @@ final class PostgresWriter implements AutoCloseable {
     private @Nullable Found find(DocumentKey document) throws SQLException {
         named(find, document);
         try (ResultSet row = find.executeQuery()) {
-            return row.next() ? new Found(new Ownership.Claim(row.getLong(1), row.getLong(2)), row.getInt(3)) : null;
+            return !row.next() ? null : new Found(
+                    new Ownership.Claim(document, row.getDouble(1), row.getLong(2), row.getLong(3)), row.getInt(4));
         }
     }
 
@@ -241,10 +254,11 @@ final class PostgresWriter implements AutoCloseable {
     private StoreException explain(List<StoreWrite> group, SQLException rejection) throws SQLException {
         for (StoreWrite write : group) {
             DocumentKey document = write.document();
-            Ownership.Claim claim = ownership.get(document);
+            Ownership.Claim claim = write instanceof Append ? ownership.get(document) : null;
             Found found = find(document);
-            if (found == null || claim != null && claim.row() != found.claim.row()) {
-                ownership.forget(document);
+            if (found == null || claim != null
+                    && (claim.row() != found.claim.row() || claim.created() != found.claim.created())) {
+                // The claim stays, or the next attempt would append to a new document with the same name.
                 return missing(document);
             }
             if (write instanceof Append append && !append.messages().isEmpty()) {

@@ -13,6 +13,7 @@ import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
@@ -193,7 +194,14 @@ public final class DocumentStorage {
     /** Returns such a page with a maximum length of its JSON, unless a single message is longer. */
     List<LoggedMessage> messages(DocumentKey key, int after, int before, int characters) throws StoreException {
         List<LoggedMessage> messages = recent.after(key, after, before, page, characters);
-        return messages.isEmpty() ? store.page(key, after, before, page, characters) : messages;
+        return messages.isEmpty() || isLost(key, messages.getLast()) ? store.page(key, after, before, page, characters)
+                : messages;
+    }
+
+    /* After a failover, a shared database can lack a message, or have another document with the same name. */
+    private boolean isLost(DocumentKey key, LoggedMessage message) throws StoreException {
+        int number = message.sequenceNumber();
+        return store instanceof FencedStore && !store.messages(key, number - 1, number + 1, 1).contains(message);
     }
 
     /**
