@@ -1,6 +1,7 @@
 package dev.thalweg.service.accounts;
 
 import dev.thalweg.service.postgres.internal.Migrations;
+import dev.thalweg.service.postgres.internal.Statistics;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -42,9 +43,14 @@ public final class Database {
         } catch (FlywayException | SQLException e) {
             throw new SQLException("the tables of accounts cannot be created: " + e.getMessage(), e);
         }
+        boolean sqlite;
         try (Connection connection = source.getConnection()) {
-            return new Database(source, connection.getMetaData().getDatabaseProductName().equals("SQLite"));
+            sqlite = connection.getMetaData().getDatabaseProductName().equals("SQLite");
         }
+        if (!sqlite) {
+            Statistics.disable(source);
+        }
+        return new Database(source, sqlite);
     }
 
     /** Reads one row. */
