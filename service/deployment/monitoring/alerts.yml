@@ -12,7 +12,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Clients of {{ $labels.instance }} cannot save edits: its disk is full or its database is away"
+          summary: "Clients of {{ $labels.instance }} cannot save edits: its disk is full, or its writes fail or wait"
       - alert: ThalwegWritesFail
         expr: increase(thalweg_store_failures_total[5m]) > 0
         labels: {severity: warning}

@@ -11,6 +11,8 @@ import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +79,8 @@ class MonitoringTest {
             // Exist in a cluster.
             existing.addAll(Set.of("thalweg_cluster_nodes", "thalweg_cluster_documents",
                     "thalweg_cluster_handovers_total", "thalweg_cluster_disagreements"));
+            // Exist with PostgreSQL.
+            existing.addAll(Set.of("thalweg_pool_connections", "thalweg_pool_waiting", "thalweg_pool_limit"));
             // Exist in an application with projections.
             existing.addAll(Set.of("thalweg_projection_backlog", "thalweg_projection_failures_total",
                     "thalweg_projection_stalled"));
@@ -88,6 +93,29 @@ class MonitoringTest {
                 assertThat(existing).as(file)
                         .containsAll(names(Files.readString(Path.of("deployment/monitoring", file))));
             }
+        }
+    }
+
+    @Test
+    @Tag("processes")
+    void logsAFailureOnceWithItsDateAndDocument() throws Exception {
+        PostgresSettings database = TestDatabase.create();
+        try (ChildProcess service = ServiceProcess.launch(Map.of("THALWEG_DATABASE_USER", database.user(),
+                "THALWEG_METRICS", "off"), "--port", "0", "--database", database.url(), "--log-level", "error");
+                ThalwegClient client = ThalwegClient.at("http://" + service.awaitLine("http://"),
+                        new InsecureTokenProvider("12345", "Ada"))) {
+            SharedDocument<SharedCounter> document = client.open("poll", TYPE).get(60, TimeUnit.SECONDS);
+            document.edit(counter -> counter.increment(1));
+            document.synced().get(60, TimeUnit.SECONDS);
+            // The service warns when it loses its connections.
+            TestDatabase.query(TestDatabase.plain(database), "DELETE FROM thalweg.document;"
+                    + " SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
+                    + " WHERE datname = current_database() AND pid <> pg_backend_pid()");
+            document.edit(counter -> counter.increment(1));
+            assertThat(document.synced()).failsWithin(60, TimeUnit.SECONDS);
+            assertThat(service.log()).doesNotContain(" WARN ", " INFO ");
+            assertThat(service.log().lines().filter(line -> line.contains(" ERROR "))).singleElement().asString()
+                    .matches("\\d{4}-\\d\\d-\\d\\dT.* cannot write to .*document=\"poll\".*");
         }
     }
 

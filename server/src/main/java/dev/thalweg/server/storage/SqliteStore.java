@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.internal.ReadOnlySqlite;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
 import dev.thalweg.server.storage.internal.TransactionalStore;
+import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
 import java.io.File;
@@ -37,11 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqliteStore
         implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store {
+        LogRewrite.Store, WriteHealth.Store {
     private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
-    /* Free disk space in bytes that is reserved for leave messages and for summaries in progress. */
-    private static final long RESERVE = 64L * 1024 * 1024;
-    private static final long CHECK_NANOS = 1_000_000_000;
     /* How long a reader waits for a service, which commits every second. */
     private static final long COMMIT_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 10;
@@ -53,12 +51,12 @@ public final class SqliteStore
     private final SqliteLog log;
     private final UncommittedMessages uncommitted;
     private final File directory;
-    private volatile long checked = System.nanoTime() - CHECK_NANOS;
-    private volatile boolean full;
+    private final DiskHealth disk;
 
     private SqliteStore(Path directory, @Nullable FolderLock lock, @Nullable WriterConnection writer,
             SqliteReaders readers, UncommittedMessages uncommitted) {
         this.directory = directory.toFile();
+        disk = new DiskHealth(directory);
         this.lock = lock;
         this.writer = writer;
         this.readers = readers;
@@ -186,10 +184,13 @@ public final class SqliteStore
 
     @Override
     public void write(List<StoreWrite> group) throws StoreException {
-        try {
-            writer().write(group);
-        } finally {
-            checkSpace();
+        WriterConnection writing = writer();
+        WriteHealth.Write write = disk.writes().begin();
+        try (write) {
+            writing.write(group);
+        } catch (StoreException e) {
+            disk.writes().doubt();
+            throw e;
         }
     }
 
@@ -215,29 +216,15 @@ public final class SqliteStore
         return writer;
     }
 
-    private void checkSpace() {
-        long now = System.nanoTime();
-        if (now - checked >= CHECK_NANOS) {
-            checked = now;
-            full = isFull(directory.getUsableSpace());
-        }
-    }
-
-    /*
-     * Some file systems report 0 free bytes because they do not know the number. They are not treated as full; writes
-     * fail by themselves.
-     */
-    static boolean isFull(long usableBytes) {
-        return usableBytes > 0 && usableBytes < RESERVE;
-    }
-
     @Override
     public @Nullable String full() {
-        if (full) {
-            // While clients cannot write, no write would detect that there is space again.
-            checkSpace();
-        }
-        return full ? "The service's disk is full: less than " + RESERVE / 1024 / 1024 + " MiB are free" : null;
+        return writer == null ? null : disk.problem();
+    }
+
+    /** Not API. */
+    @Override
+    public WriteHealth writeHealth() {
+        return disk.writes();
     }
 
     @Override
@@ -475,6 +462,7 @@ public final class SqliteStore
 
     @Override
     public void close() throws StoreException {
+        disk.writes().close();
         try {
             readers.close();
             if (writer != null) {

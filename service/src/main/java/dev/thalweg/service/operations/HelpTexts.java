@@ -10,6 +10,10 @@ import java.util.Map;
 /** Adds the descriptions that Prometheus shows for the metrics of the service. */
 final class HelpTexts implements MeterFilter {
     private static final Map<String, String> TEXTS = Map.ofEntries(
+            entry("thalweg.version", "1, with the version of the service as a label"),
+            entry("thalweg.pool.connections", "Pooled connections to the database"),
+            entry("thalweg.pool.waiting", "Threads that wait for a pooled connection"),
+            entry("thalweg.pool.limit", "Maximum number of pooled connections"),
             entry("thalweg.clients", "Open WebSockets and polling clients"),
             entry("thalweg.documents", "Service documents in memory"),
             entry("thalweg.replicas", "Replicas of service documents in memory"),

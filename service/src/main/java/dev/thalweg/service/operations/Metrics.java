@@ -5,8 +5,10 @@ import dev.thalweg.embedded.internal.ServiceMeters;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.session.internal.FailureLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.cluster.ServiceCluster;
+import dev.thalweg.service.postgres.internal.PoolUsage;
 import dev.thalweg.service.retention.Deleted;
 import dev.thalweg.service.retention.ServiceSummaries;
 import io.micrometer.core.instrument.Counter;
@@ -19,6 +21,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +49,9 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         Gauge.builder("thalweg.webhook.waiting", waiting, AtomicLong::get).register(registry);
+        // From the manifest of the jar.
+        String version = Objects.requireNonNullElse(Metrics.class.getPackage().getImplementationVersion(), "unknown");
+        Gauge.builder("thalweg.version", () -> 1).tag("version", version).register(registry);
     }
 
     private static PrometheusMeterRegistry newRegistry() {
@@ -62,6 +68,14 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
     /** Adds the metrics of a started service that also writes summaries. */
     public void observe(ThalwegServer server, ServiceSummaries summaries) {
         meters.observe(server, summaries);
+    }
+
+    /** Adds the metrics of the connections to a database. Not API. */
+    public void observe(PoolUsage pool) {
+        Gauge.builder("thalweg.pool.connections", pool.active()::getAsInt).tag("state", "active").register(registry);
+        Gauge.builder("thalweg.pool.connections", pool.idle()::getAsInt).tag("state", "idle").register(registry);
+        Gauge.builder("thalweg.pool.waiting", pool.waiting()::getAsInt).register(registry);
+        Gauge.builder("thalweg.pool.limit", pool::limit).register(registry);
     }
 
     /** Adds the metrics of a cluster. */
@@ -107,8 +121,10 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
     @Override
     public void failed(DocumentKey document, String message, Throwable cause) {
         meters.failed(document, message, cause);
-        LOG.atError().setCause(cause).addKeyValue("tenant", document.tenantId())
-                .addKeyValue("document", document.documentId()).log(message);
+        if (FailureLog.SHARED.isNew(message, cause)) {
+            LOG.atError().setCause(cause).addKeyValue("tenant", document.tenantId())
+                    .addKeyValue("document", document.documentId()).log(message);
+        }
     }
 
     /** Called after an event was sent to a webhook. */

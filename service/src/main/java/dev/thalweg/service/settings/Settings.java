@@ -52,8 +52,9 @@ public final class Settings {
      * A value that is not from the command line.
      *
      * @param source for messages, for example {@code thalweg.conf, line 3}
+     * @param file that has only this value, or null
      */
-    private record Value(String text, String source) {}
+    private record Value(String text, String source, @Nullable Path file) {}
 
     private final CommandLine command;
     private final Map<String, OptionSpec> options = new TreeMap<>();
@@ -129,7 +130,7 @@ public final class Settings {
                 if (equals < 0 && ++i == arguments.length) {
                     throw new IllegalArgumentException("--" + name + " needs a value");
                 }
-                all.add(limit(name, new Value(equals < 0 ? arguments[i] : argument.substring(equals + 1), "")));
+                all.add(limit(name, new Value(equals < 0 ? arguments[i] : argument.substring(equals + 1), "", null)));
             } else if (option != null && option.arity().min() > 0 && equals >= 0) {
                 all.add("--" + name + "=" + Values.withoutUnit(name, option, argument.substring(equals + 1)));
             } else if (option != null && option.arity().min() > 0 && i + 1 < arguments.length
@@ -210,7 +211,7 @@ public final class Settings {
     /* It is no error, because installations have their data there. */
     private void warnOfEmptyFolder(ParseResult given) {
         Path flag = given.matchedOptionValue("--" + DATA, null);
-        Value value = flag != null ? new Value(flag.toString(), "--" + DATA)
+        Value value = flag != null ? new Value(flag.toString(), "--" + DATA, null)
                 : values.containsKey(DATA) ? values.get(DATA).get(0) : null;
         if (value != null && value.text().isEmpty()) {
             warnings.add("Warning: " + value.source() + ": " + DATA + " is empty, so the data is stored in the current"
@@ -278,6 +279,9 @@ public final class Settings {
             String variable = Names.variable(name);
             if (replace || environment.getOrDefault(variable, "").isEmpty()) {
                 environment.put(variable, text);
+                // So that they can read it again.
+                Path file = all.get(0).file();
+                environment.put(Names.variable(name + FILE), file == null ? "" : file.toString());
             }
         }
     }
@@ -285,10 +289,11 @@ public final class Settings {
     private void add(String name, List<String> texts, String source, boolean file) {
         String setting = name;
         List<String> all = texts;
+        Path path = null;
         if (!isKnown(name) && name.endsWith(FILE) && isKnown(name.substring(0, name.length() - FILE.length()))) {
             setting = name.substring(0, name.length() - FILE.length());
-            all = TextFile.lines(existing(texts.get(0))).stream().map(String::strip).filter(line -> !line.isEmpty())
-                    .toList();
+            path = existing(texts.get(0));
+            all = TextFile.lines(path).stream().map(String::strip).filter(line -> !line.isEmpty()).toList();
         }
         if (!isKnown(setting)) {
             String closest = Names.closest(setting.toLowerCase(Locale.ROOT), names());
@@ -297,7 +302,7 @@ public final class Settings {
         }
         List<Value> known = values.computeIfAbsent(setting, absent -> new ArrayList<>());
         for (String text : all) {
-            known.add(new Value(meant(setting, text, source), source));
+            known.add(new Value(meant(setting, text, source), source, path));
         }
         OptionSpec option = options.get(setting);
         if (known.size() != 1 && (option == null || !option.isMultiValue())) {

@@ -77,7 +77,7 @@ class PgBouncerTest {
                         }
                     }
                 }
-                service.database.probe();
+                assertThat(new Availability(service.database::connect, true, 1000).probe()).isNull();
                 service.assertOutlastsTransactionOf(service.database);
             }
             assertSessionsAreUnchanged(pooled);

@@ -15,6 +15,7 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.service.postgres.internal.OtherServices;
 import dev.thalweg.service.retention.Deleted;
 import dev.thalweg.service.retention.Retention;
@@ -69,7 +70,8 @@ public final class ServiceParts {
         if (storage.shared()) {
             shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables(), clustered));
         }
-        BlockingJournal journal = storage.journal();
+        BlockingJournal journal = storage.documents() instanceof WriteHealth.Store store
+                ? new WatchedJournal(storage.journal(), store.writeHealth()) : storage.journal();
         ServiceParts parts = new ServiceParts(shutdown, limits, storage.documents(), outcomes -> {
             QueuedJournal queued = new QueuedJournal(journal, outcomes);
             shutdown.add(Part.JOURNAL, queued);

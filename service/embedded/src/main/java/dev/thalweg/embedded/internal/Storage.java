@@ -11,6 +11,8 @@ import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.PostgresStore;
+import dev.thalweg.service.postgres.internal.PoolUsage;
+import dev.thalweg.service.postgres.internal.Statistics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +120,7 @@ public final class Storage implements AutoCloseable {
         return new Storage(documents, () -> {
             SqlJournal journal = SqlJournal.postgresql(database.pool());
             indexNames(database.pool());
+            Statistics.disable(database.pool());
             return journal;
         }, database.pool(), database);
     }
@@ -157,6 +160,11 @@ public final class Storage implements AutoCloseable {
     /** Returns whether other processes can use the data at the same time. */
     public boolean shared() {
         return database != null;
+    }
+
+    /** Returns the use of the service's own pool of connections, or null without one. */
+    public @Nullable PoolUsage poolUsage() {
+        return database == null ? null : database.poolUsage();
     }
 
     /** Returns connections for the tables of accounts. */

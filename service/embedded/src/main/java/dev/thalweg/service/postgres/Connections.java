@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.service.postgres.internal.LoginSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -39,21 +40,21 @@ final class Connections {
     private final int answerSeconds;
     private final String schema;
     private final Observer observer;
+    private final LoginSource logins;
+    /* Has the user and the password that were read last. */
+    private volatile PostgresSettings login;
 
     /**
      * @param writing whether only a primary server is acceptable, if the URL has several hosts
      * @throws SQLException if a parameter of the URL is invalid
      */
-    Connections(PostgresSettings settings, String schema, boolean writing, Observer observer) throws SQLException {
+    Connections(PostgresSettings settings, LoginSource logins, String schema, boolean writing, Observer observer)
+            throws SQLException {
+        this.logins = logins;
+        login = settings;
         this.schema = schema;
         this.observer = observer;
         source.setURL(settings.url());
-        if (settings.user() != null) {
-            source.setUser(settings.user());
-        }
-        if (settings.password() != null) {
-            source.setPassword(settings.password());
-        }
         Properties given = settings.parameters();
         // It would become a startup parameter, which PgBouncer refuses.
         source.setCurrentSchema(null);
@@ -94,7 +95,7 @@ final class Connections {
     }
 
     private Connection open(int timeoutSeconds, boolean migrating) throws SQLException {
-        Connection connection = source.getConnection();
+        Connection connection = logIn();
         try {
             Connection prepared = prepare(connection, migrating);
             connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds));
@@ -103,6 +104,31 @@ final class Connections {
             connection.close();
             throw e;
         }
+    }
+
+    private Connection logIn() throws SQLException {
+        PostgresSettings tried = login;
+        try {
+            return logIn(tried);
+        } catch (SQLException e) {
+            // Poolers refuse a password with the code of a protocol violation, so any failure is a reason to look.
+            PostgresSettings current;
+            try {
+                current = logins.read();
+            } catch (IllegalArgumentException unreadable) {
+                e.addSuppressed(unreadable);
+                throw e;
+            }
+            if (current.equals(tried)) {
+                throw e;
+            }
+            login = current;
+            return logIn(current);
+        }
+    }
+
+    private Connection logIn(PostgresSettings as) throws SQLException {
+        return source.getConnection(as.user() == null ? source.getUser() : as.user(), as.password());
     }
 
     /**

@@ -2,7 +2,10 @@ package dev.thalweg.service.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
+import dev.thalweg.service.postgres.internal.LoginSource;
+import dev.thalweg.service.postgres.internal.PoolUsage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -17,8 +20,8 @@ final class OwnPool implements ConnectionSource {
     private final HikariDataSource pool;
     private volatile @Nullable Runnable eviction;
 
-    OwnPool(PostgresSettings settings, String schema, boolean writing) throws SQLException {
-        connections = new Connections(settings, schema, writing, watch);
+    OwnPool(PostgresSettings settings, LoginSource login, String schema, boolean writing) throws SQLException {
+        connections = new Connections(settings, login, schema, writing, watch);
         HikariConfig config = new HikariConfig();
         config.setPoolName("thalweg");
         config.setDataSource((Opener) connections::open);
@@ -37,6 +40,12 @@ final class OwnPool implements ConnectionSource {
         });
         pool = new HikariDataSource(config);
         eviction = pool.getHikariPoolMXBean()::softEvictConnections;
+    }
+
+    PoolUsage usage() {
+        HikariPoolMXBean numbers = pool.getHikariPoolMXBean();
+        return new PoolUsage(numbers::getActiveConnections, numbers::getIdleConnections,
+                numbers::getThreadsAwaitingConnection, POOL_SIZE);
     }
 
     private void evict() {

@@ -2,6 +2,7 @@ package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.WriteHealth;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +42,11 @@ final class PostgresCommits implements AutoCloseable {
         availability.requireReachable();
         long end = System.nanoTime() + patienceNanos;
         boolean repeated = false;
-        while (!attempt(group, repeated, end)) {
-            repeated = true;
+        WriteHealth.Write write = availability.writes().begin();
+        try (write) {
+            while (!attempt(group, repeated, end)) {
+                repeated = true;
+            }
         }
         if (repeated) {
             LOG.log(System.Logger.Level.INFO, "The database responds again; no operation was lost");
@@ -66,9 +70,13 @@ final class PostgresCommits implements AutoCloseable {
             }
             throw e;
         } catch (SQLException e) {
-            if (!SqlErrors.isOutage(e)) {
-                throw SqlErrors.isFull(e) ? availability.failed(e)
-                        : new StoreException("cannot write: " + e.getMessage(), e);
+            if (SqlErrors.isFull(e)) {
+                throw availability.failed(e);
+            }
+            // Without a connection, the group cannot be the cause.
+            if (current != null && !SqlErrors.isOutage(e)) {
+                availability.writes().doubt();
+                throw new StoreException("cannot write: " + e.getMessage(), e);
             }
             close();
             if (System.nanoTime() >= end) {

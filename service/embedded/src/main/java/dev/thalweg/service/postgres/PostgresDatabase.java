@@ -1,8 +1,11 @@
 package dev.thalweg.service.postgres;
 
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.postgres.internal.LoginSource;
 import dev.thalweg.service.postgres.internal.LongTransaction;
 import dev.thalweg.service.postgres.internal.Migrations;
+import dev.thalweg.service.postgres.internal.PoolUsage;
+import dev.thalweg.service.postgres.internal.Statistics;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,6 +15,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL database with the tables of a service. All its connections commit synchronously, also through a pooler
@@ -51,7 +55,12 @@ public final class PostgresDatabase implements AutoCloseable {
      *             the encoding of the database is not UTF-8
      */
     public static PostgresDatabase open(PostgresSettings settings) throws StoreException {
-        return open(settings, true);
+        return open(settings, () -> settings);
+    }
+
+    /** Does the same with a password that can change. Not API. */
+    public static PostgresDatabase open(PostgresSettings settings, LoginSource login) throws StoreException {
+        return open(settings, login, true);
     }
 
     /**
@@ -80,14 +89,15 @@ public final class PostgresDatabase implements AutoCloseable {
      *             service or those of a later release
      */
     public static PostgresDatabase openForReading(PostgresSettings settings) throws StoreException {
-        return open(settings, false);
+        return open(settings, () -> settings, false);
     }
 
-    private static PostgresDatabase open(PostgresSettings settings, boolean writing) throws StoreException {
+    private static PostgresDatabase open(PostgresSettings settings, LoginSource login, boolean writing)
+            throws StoreException {
         try {
             Schemas schemas = inspect(settings, writing);
             return new PostgresDatabase(settings.toString(), schemas, writing,
-                    new OwnPool(settings, schemas.tables(), writing)).prepared();
+                    new OwnPool(settings, login, schemas.tables(), writing)).prepared();
         } catch (SQLException e) {
             throw new StoreException("cannot connect to " + settings + ": " + e.getMessage(), e);
         }
@@ -106,8 +116,8 @@ public final class PostgresDatabase implements AutoCloseable {
     /* Checks whether the database is suitable, and finds the tables. */
     private static Schemas inspect(PostgresSettings settings, boolean writing) throws SQLException, StoreException {
         Schemas named = Schemas.named(settings);
-        Connections source = new Connections(settings, named.tables(), writing, (opened, server, writable) -> {
-        });
+        Connections source = new Connections(settings, () -> settings, named.tables(), writing,
+                (opened, server, writable) -> {});
         try (Connection connection = awaitStart(source, settings)) {
             Schemas schemas = named.besideApplication(settings, connection).locate(connection);
             if (writing) {
@@ -179,6 +189,7 @@ public final class PostgresDatabase implements AutoCloseable {
                 lock.rollback();
             }
         }
+        Statistics.disable(connections.pool());
         connections.writing();
     }
 
@@ -235,17 +246,14 @@ public final class PostgresDatabase implements AutoCloseable {
         return connections.open();
     }
 
-    /** Throws an exception unless the server accepts some megabytes of new data, or only responds if it is read. */
-    void probe() throws SQLException {
-        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
-            if (writing) {
-                connection.setAutoCommit(false);
-                // Unlogged, so that the probe does not fill the disk with its own log.
-                statement.execute("CREATE UNLOGGED TABLE space_probe AS"
-                        + " SELECT repeat('x', 1000) AS text FROM generate_series(1, 8000)");
-                connection.rollback();
-            }
-        }
+    /** Returns false if it was opened for reading. */
+    boolean isWriting() {
+        return writing;
+    }
+
+    /** Returns the use of the connections, or null if the pool is an application's. Not API. */
+    public @Nullable PoolUsage poolUsage() {
+        return connections instanceof OwnPool own ? own.usage() : null;
     }
 
     @Override

@@ -54,10 +54,11 @@ final class PostgresReaders {
                     return List.of();
                 }
                 if (!SqlErrors.isOutage(e)) {
+                    availability.writes().doubt();
                     throw new StoreException("cannot read: " + e.getMessage(), e);
                 }
                 // The pool itself waits for new connections.
-                if (attempt == ATTEMPTS || availability.problem() != null) {
+                if (attempt == ATTEMPTS || availability.writes().problem() != null) {
                     throw availability.failed(e);
                 }
             }

@@ -14,6 +14,7 @@ import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
 import dev.thalweg.server.storage.internal.TransactionalStore;
+import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.service.postgres.internal.SharedTransaction;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
@@ -38,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresStore
         implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store {
+        LogRewrite.Store, WriteHealth.Store {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
-    private static final long PATIENCE_MILLIS = 15_000;
+    private static final long PATIENCE_MILLIS = WriteHealth.PATIENCE_MILLIS;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
 
     private final PostgresDatabase database;
@@ -78,7 +79,9 @@ public final class PostgresStore
         this.database = database;
         this.transaction = transaction;
         DataSource pool = transaction == null ? database.pool() : transaction.source();
-        availability = new Availability(database::probe);
+        // A probe would wait for the locks of a transaction, whose writes can take any time.
+        availability = new Availability(database::connect, database.isWriting() && transaction == null,
+                transaction == null ? patienceMillis : Integer.MAX_VALUE);
         cleaning = new PostgresCleaning(database, pool, ownership);
         readers = new PostgresReaders(pool, availability);
         try {
@@ -115,6 +118,13 @@ public final class PostgresStore
 
     @Override
     public @Nullable Header claim(DocumentKey document) throws StoreException {
+        WriteHealth.Write write = availability.writes().begin();
+        try (write) {
+            return changeEpoch(document);
+        }
+    }
+
+    private @Nullable Header changeEpoch(DocumentKey document) throws StoreException {
         return readers.one("UPDATE document SET epoch = ? WHERE tenant = ? AND id = ?"
                 + " RETURNING created, head, checkpoint, key, epoch", statement -> {
                     statement.setLong(1, Ownership.newEpoch());
@@ -369,7 +379,13 @@ public final class PostgresStore
 
     @Override
     public @Nullable String full() {
-        return availability.problem();
+        return availability.writes().problem();
+    }
+
+    /** Not API. */
+    @Override
+    public WriteHealth writeHealth() {
+        return availability.writes();
     }
 
     /** Not API. */

@@ -1,13 +1,16 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.LoginSource;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.service.settings.TextFile;
 import dev.thalweg.service.settings.internal.Punctuation;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -35,8 +38,30 @@ final class DatabaseLogin {
      * @throws IllegalArgumentException if the URL or the file is invalid
      */
     PostgresSettings settings(String url) {
-        Map<String, String> file = login == null ? Map.of() : read(login);
-        Map<String, String> environment = command == null ? System.getenv() : ServiceCommand.environment(command);
+        return settings(url, environment(), System.err::println);
+    }
+
+    /** Returns what reads the files with the user and the password again. */
+    LoginSource source(String url) {
+        return () -> {
+            Map<String, String> current = new HashMap<>(environment());
+            for (String variable : List.of(USER, PASSWORD)) {
+                String file = current.getOrDefault(variable + "_FILE", "");
+                if (!file.isBlank()) {
+                    TextFile.lines(Path.of(file)).stream().map(String::strip).filter(line -> !line.isEmpty())
+                            .findFirst().ifPresent(value -> current.put(variable, value));
+                }
+            }
+            return settings(url, current, warning -> {});
+        };
+    }
+
+    private Map<String, String> environment() {
+        return command == null ? System.getenv() : ServiceCommand.environment(command);
+    }
+
+    private PostgresSettings settings(String url, Map<String, String> environment, Consumer<String> warnings) {
+        Map<String, String> file = login == null ? Map.of() : read(login, warnings);
         PostgresUrl parsed = PostgresUrl.parse(url);
         if (parsed.password() != null && (command == null || ServiceCommand.isVisible(command, url))) {
             throw new IllegalArgumentException("A URL on the command line must not contain the password, because other"
@@ -48,7 +73,7 @@ final class DatabaseLogin {
     }
 
     /* Not a properties file, in which backslashes in a password would have a meaning. */
-    private static Map<String, String> read(Path file) {
+    private static Map<String, String> read(Path file, Consumer<String> warnings) {
         Map<String, String> values = new HashMap<>();
         int number = 0;
         for (String line : TextFile.lines(file)) {
@@ -60,7 +85,7 @@ final class DatabaseLogin {
                 values.put(name, value);
                 String warning = Punctuation.warning(file + ", line " + number, name, value);
                 if (warning != null) {
-                    System.err.println(warning);
+                    warnings.accept(warning);
                 }
             } else if (!Punctuation.isComment(line)) {
                 throw new IllegalArgumentException("The lines of " + file + " must begin with user= or password=");

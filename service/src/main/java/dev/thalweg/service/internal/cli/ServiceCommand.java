@@ -22,7 +22,9 @@ import dev.thalweg.service.levee.LeveeAccounts;
 import dev.thalweg.service.operations.IdleMemory;
 import dev.thalweg.service.operations.Metrics;
 import dev.thalweg.service.operations.Operations;
+import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
+import dev.thalweg.service.postgres.internal.PoolUsage;
 import dev.thalweg.service.webhooks.WebhookOptions;
 import dev.thalweg.service.webhooks.Webhooks;
 import java.io.IOException;
@@ -155,6 +157,7 @@ public final class ServiceCommand {
         ClusterSettings nodes;
         try {
             audit.configure(operations.format());
+            operations.setLogLevel();
             observers = operations.address();
             draining = operations.drainTime();
             kept = retention.time();
@@ -204,7 +207,12 @@ public final class ServiceCommand {
                 settings = settings.withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
             }
             Storage storage = options.memory() ? null
-                    : postgres == null ? Storage.folder(options.folder()) : Storage.database(postgres);
+                    : postgres == null || database == null ? Storage.folder(options.folder())
+                            : Storage.database(PostgresDatabase.open(postgres, login.source(database)));
+            PoolUsage pool = storage == null ? null : storage.poolUsage();
+            if (pool != null) {
+                metrics.observe(pool);
+            }
             ServiceParts parts = storage == null ? ServiceParts.inMemory(shutdown, settings.limits())
                     : ServiceParts.on(storage, shutdown, settings.limits(), cluster.enabled(), console::read);
             parts.collectAfter(unreferenced);
