@@ -50,6 +50,8 @@ final class AppendLog implements AutoCloseable {
     private long run;
     /* Whether the file may contain records, also those of an earlier run. */
     private boolean written = true;
+    /* The bytes from here on are zero. */
+    private int used = CAPACITY;
 
     private AppendLog(Path path, RandomAccessFile file) {
         this.path = path;
@@ -121,6 +123,7 @@ final class AppendLog implements AutoCloseable {
         }
         buffer.putInt(0, length).putInt(4, checksum(run, buffer.slice(HEADER, length))).putLong(8, run);
         written = true;
+        used = Math.max(used, position + HEADER + length);
         file.write(buffer.array(), 0, HEADER + length);
         position += HEADER + length;
     }
@@ -222,8 +225,9 @@ final class AppendLog implements AutoCloseable {
 
     /** Overwrites the records that remain in a file which was {@linkplain #clear cleared}. */
     void overwrite() throws IOException {
-        file.write(new byte[CAPACITY]);
+        file.write(new byte[used]);
         restart();
+        used = 0;
     }
 
     /**

@@ -50,6 +50,7 @@ final class Checkpoints implements AutoCloseable {
                     run();
                     copied = System.nanoTime();
                 }
+                writer.overwriteLeftovers();
             } catch (SQLException | StoreException e) {
                 // The logs keep the data. A full disk is reported by the writes.
                 LOG.log(System.Logger.Level.DEBUG, "Cannot write to the database: " + e.getMessage());

@@ -352,7 +352,7 @@ public final class SqliteStore
 
     @Override
     public boolean delete(DocumentKey document) throws StoreException {
-        return writer().change(writing -> writing.delete(document));
+        return writer().delete(document);
     }
 
     @Override

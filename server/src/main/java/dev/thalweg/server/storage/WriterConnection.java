@@ -3,6 +3,7 @@ package dev.thalweg.server.storage;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -44,6 +45,8 @@ final class WriterConnection {
     /* Whether changes belong to a transaction that is committed later. */
     private boolean together;
     private volatile boolean committed;
+    /* Whether the logs may have copies of a deleted document. */
+    private volatile boolean leftovers;
 
     /**
      * Opens the first connection, and one for checkpoints, and commits what is in the log.
@@ -66,8 +69,13 @@ final class WriterConnection {
 
     /** Opens a database, which is created if it is missing. */
     static WriterConnection open(Path file) throws SQLException, IOException, StoreException {
-        return new WriterConnection(() -> SqliteSchema.openForWriting(file),
-                () -> SqliteSchema.openForCheckpoints(file), AppendLog.open(file.resolveSibling(AppendLog.NAME)));
+        Path log = file.resolveSibling(AppendLog.NAME);
+        // A crash may have come between a deletion and the overwriting.
+        boolean crashed = Files.exists(log);
+        WriterConnection connection = new WriterConnection(() -> SqliteSchema.openForWriting(file),
+                () -> SqliteSchema.openForCheckpoints(file), AppendLog.open(log));
+        connection.leftovers = crashed;
+        return connection;
     }
 
     /** A change with the current writer. */
@@ -166,8 +174,27 @@ final class WriterConnection {
         });
     }
 
+    /** Deletes a document. Its copies in the logs stay until {@link #overwriteLeftovers}. */
+    synchronized boolean delete(DocumentKey document) throws StoreException {
+        boolean deleted = change(writing -> writing.delete(document));
+        leftovers |= deleted;
+        return deleted;
+    }
+
+    /** Empties both logs if a document has been deleted since they were last emptied. */
+    void overwriteLeftovers() throws StoreException {
+        if (leftovers) {
+            // The writes of all documents would wait for further attempts, so these are left to the next call.
+            overwriteJournals(0);
+        }
+    }
+
     /** Empties both logs, which can have copies of rows that were deleted since. */
     void overwriteJournals() throws StoreException {
+        overwriteJournals(TRUNCATE_ATTEMPTS);
+    }
+
+    private void overwriteJournals(int retries) throws StoreException {
         try (Connection connection = other.open(); Statement statement = connection.createStatement()) {
             // Most pages are copied while others still write.
             statement.execute("PRAGMA wal_checkpoint(PASSIVE)");
@@ -175,11 +202,12 @@ final class WriterConnection {
                 empty();
                 access(AppendLog::overwrite);
                 for (int attempt = 0; !truncate(statement); attempt++) {
-                    if (attempt == TRUNCATE_ATTEMPTS) {
+                    if (attempt == retries) {
                         throw new StoreException("another program, such as a backup, is reading the database");
                     }
                     LockSupport.parkNanos(TRUNCATE_PAUSE_NANOS);
                 }
+                leftovers = false;
             }
         } catch (SQLException e) {
             throw new StoreException("cannot empty the write-ahead log: " + e.getMessage(), e);
