@@ -362,6 +362,11 @@ export interface ErasureResult {
     readonly oldest: number;
     /** The named versions that this request has deleted, the latest point first. */
     readonly deletedVersions: readonly NamedVersion[];
+    /**
+     * The numbers of removed entries that have stayed because merging needs them, such as the removed elements of a two-phase
+     * set, by the key of the part or else by the path of the data structure. Missing with an earlier release of the service.
+     */
+    readonly retainedEntries?: Readonly<Record<string, number>>;
 }
 
 /** An earlier version of a document. */

@@ -1139,6 +1139,8 @@ export interface ErasureResult {
   oldest: number;
   /** The latest point first. */
   deletedVersions: NamedVersion[];
+  /** The numbers of removed entries that have stayed, by part or path. */
+  retainedEntries?: Record<string, number>;
 }
 
 /** A user, and who takes their place. */
@@ -1148,12 +1150,20 @@ export interface UserReplacement {
   newName: string;
   /** The member next of the previous page. */
   after?: string;
+  /** Whether failed documents are listed instead of an error. */
+  listFailures?: boolean;
 }
 
 /** The progress of a replacement. */
 export interface UserReplacementPage {
   /** The ids of those that have changed. */
   documents: string[];
+  /** The documents that can still name the user. */
+  failures?: {
+    id: string;
+    status: number;
+    message: string;
+  }[];
   /** Missing on the last page. */
   next?: string;
 }

@@ -99,13 +99,11 @@ final class DocumentManager {
         })));
     }
 
-    /** Replaces a user in one page of documents after the other, and adds the ids of the changed ones to a list. */
-    CompletableFuture<List<String>> replaceUser(JsonObject arguments, List<String> changed) {
-        return this.<@Nullable String>ofTenant(ManagementRequest.REPLACE_USER, "", arguments, page -> {
-            changed.addAll(HistoryJson.strings(page, "documents"));
-            return page.optionalString("next");
-        }).thenCompose(next -> next == null ? CompletableFuture.completedFuture(List.copyOf(changed))
-                : replaceUser(arguments.with("after", JsonValue.of(next)), changed));
+    /** Replaces a user in one page of documents after the other. */
+    CompletableFuture<List<String>> replaceUser(JsonObject arguments, ReplacementPages pages) {
+        return this.<@Nullable String>ofTenant(ManagementRequest.REPLACE_USER, "", arguments, pages::add)
+                .thenCompose(next -> next == null ? pages.result()
+                        : replaceUser(arguments.with("after", JsonValue.of(next)), pages));
     }
 
     private <R extends @Nullable Object> CompletableFuture<R> ask(Reader<R> reader,

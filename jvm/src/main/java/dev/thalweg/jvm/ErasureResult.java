@@ -2,21 +2,31 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What {@link ThalwegClient#eraseHistory(String, int)} has done. */
 public final class ErasureResult {
     private final int oldest;
     private final List<NamedVersion> deletedVersions;
+    private final Map<String, Integer> retainedEntries;
 
-    private ErasureResult(int oldest, List<NamedVersion> deletedVersions) {
+    private ErasureResult(int oldest, List<NamedVersion> deletedVersions, Map<String, Integer> retainedEntries) {
         this.oldest = oldest;
         this.deletedVersions = deletedVersions;
+        this.retainedEntries = retainedEntries;
     }
 
     static ErasureResult read(JsonObject json) throws ProtocolException {
+        Map<String, Integer> retained = new TreeMap<>();
+        JsonObject counts = json.optionalObject("retainedEntries");
+        for (int i = 0; counts != null && i < counts.size(); i++) {
+            retained.put(counts.name(i), counts.integer(counts.name(i), 0, Integer.MAX_VALUE));
+        }
         return new ErasureResult(HistoryJson.point(json, "oldest"),
-                HistoryJson.list(json, "deletedVersions", NamedVersion::read));
+                HistoryJson.list(json, "deletedVersions", NamedVersion::read), Collections.unmodifiableMap(retained));
     }
 
     /** Returns the point at which the history now begins. It is later than the requested one if edits overlap that. */
@@ -29,8 +39,17 @@ public final class ErasureResult {
         return deletedVersions;
     }
 
+    /**
+     * Returns the numbers of removed entries that have stayed because merging needs them, such as the removed elements of a
+     * two-phase set. Each data structure with such entries is named by the key of its part, or else by its path.
+     */
+    public Map<String, Integer> retainedEntries() {
+        return retainedEntries;
+    }
+
     @Override
     public String toString() {
-        return "ErasureResult[oldest=" + oldest + ", deletedVersions=" + deletedVersions + "]";
+        return "ErasureResult[oldest=" + oldest + ", deletedVersions=" + deletedVersions + ", retainedEntries="
+                + retainedEntries + "]";
     }
 }

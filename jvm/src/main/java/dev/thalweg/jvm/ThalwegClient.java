@@ -27,7 +27,6 @@ import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -526,11 +525,12 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * Replaces the id and the name of a user in the history and the comments of all service documents of the tenant. This
      * needs the scope {@code doc:manage}, in a token for no document. After a failure, repeat the request.
      *
-     * @return the ids of the documents that have changed
+     * @return the ids of the documents that have changed. If some are damaged, it changes all others, and then fails with a
+     *         {@link ServiceException} that names them
      */
     public CompletableFuture<List<String>> replaceUser(String userId, Author replacement) {
         return manager.replaceUser(JsonObject.builder().put("id", userId).put("newId", replacement.id())
-                .put("newName", replacement.name()).build(), new ArrayList<>());
+                .put("newName", replacement.name()).put("listFailures", true).build(), new ReplacementPages());
     }
 
     /**

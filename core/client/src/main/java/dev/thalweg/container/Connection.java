@@ -64,6 +64,7 @@ final class Connection {
 
     final Nacks nacks;
     final Deferrals deferrals;
+    final Reloading reloading;
     final RenamedComments comments = new RenamedComments();
     private final Container container;
     private final Timers timers;
@@ -71,7 +72,8 @@ final class Connection {
     private final Backoff backoff;
     private ConnectionState state = ConnectionState.DISCONNECTED;
     private @Nullable DocumentService service;
-    private @Nullable Outcome<Container> loading;
+    @Nullable
+    Outcome<Container> loading;
     boolean wanted;
     /* Whether another container replaces this one soon, which stays offline until then. */
     boolean outdated;
@@ -95,6 +97,7 @@ final class Connection {
         this.container = container;
         nacks = new Nacks(container, this);
         deferrals = new Deferrals(container);
+        reloading = new Reloading(container);
         timers = container.services.timers();
         options = container.services.options();
         backoff = new Backoff(options.initialBackoffMillis(), options.maximumBackoffMillis(),
@@ -311,6 +314,7 @@ final class Connection {
             attempt.proceed();
         }
         nacks.proceed();
+        reloading.proceed();
     }
 
     /** Called when all recorded messages have been processed. */

@@ -64,7 +64,8 @@ public final class Container {
     boolean merging;
     final InitialObjects initial = new InitialObjects(this);
     private final Attaching attaching = new Attaching(this);
-    private @Nullable Runnable replace;
+    @Nullable
+    Runnable replace;
     private @Nullable DocumentService service;
 
     Container(ContainerServices services, ContainerSchema schema) {

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.ErasableEntries;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.container.internal.StoredComments;
@@ -7,15 +8,24 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
+import dev.thalweg.dds.internal.RetainingKernel;
+import dev.thalweg.dds.ormap.OrMapEvent;
+import dev.thalweg.dds.ormap.OrMapMode;
+import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +36,8 @@ final class ContainerPast implements ReplicaPast {
     private final ChunkReassembler chunks = new ChunkReassembler();
     private final List<RepeatedContent> repetitions = new ArrayList<>();
     private @Nullable References references;
-    private boolean following;
+    /* The sequence number of the last followed message, or 0. */
+    private int followed;
     /* The last followed message that has edited a structure which was deleted at the point and had not returned. */
     private int lastEditOfDeleted;
 
@@ -58,6 +69,75 @@ final class ContainerPast implements ReplicaPast {
     }
 
     @Override
+    public ErasableEntries erasableEntries() {
+        Map<String, Map<String, Integer>> byPath = new HashMap<>();
+        for (Channel channel : container.stores.channels()) {
+            RetainingKernel kernel = ChannelDriver.retaining(channel.object());
+            Map<String, JsonValue> values = kernel == null ? Map.of() : kernel.erasableEntries();
+            if (!values.isEmpty() && channel.object() instanceof SharedOrMap map) {
+                byPath.put(channel.path(), watch(map, values));
+            }
+        }
+        return new ErasableEntries(byPath);
+    }
+
+    private Map<String, Integer> watch(SharedOrMap map, Map<String, JsonValue> values) {
+        Map<String, Integer> keys = new HashMap<>();
+        values.keySet().forEach(key -> keys.put(key, ErasableEntries.NEVER));
+        var unused = map.subscribe(event -> {
+            if (event instanceof OrMapEvent.Opened opened
+                    && keys.getOrDefault(opened.key(), 0) == ErasableEntries.NEVER) {
+                // A count continues from the retained one.
+                if (map.mode() == OrMapMode.TALLY || opened.value().equals(values.get(opened.key()))) {
+                    keys.remove(opened.key());
+                } else {
+                    keys.put(opened.key(), followed);
+                }
+            }
+        });
+        return keys;
+    }
+
+    @Override
+    public boolean erase(ErasableEntries entries) {
+        boolean erased = false;
+        for (Channel channel : container.stores.channels()) {
+            Set<String> keys = new HashSet<>();
+            Set<String> overwritten = new HashSet<>();
+            entries.byPath().getOrDefault(channel.path(), Map.of()).forEach((key, until) -> {
+                if (until > container.sequenceNumber()) {
+                    keys.add(key);
+                    if (until != ErasableEntries.NEVER) {
+                        overwritten.add(key);
+                    }
+                }
+            });
+            RetainingKernel kernel = ChannelDriver.retaining(channel.object());
+            if (kernel != null && !keys.isEmpty()) {
+                kernel.erase(keys, overwritten);
+                channel.changed();
+                erased = true;
+            }
+        }
+        return erased;
+    }
+
+    @Override
+    public Map<String, Integer> retainedEntries() {
+        Map<SharedObject<?, ?>, String> parts = new HashMap<>();
+        container.initialObjects().forEach((key, object) -> parts.put(object, key));
+        Map<String, Integer> counts = new TreeMap<>();
+        for (Channel channel : container.stores.channels()) {
+            RetainingKernel kernel = ChannelDriver.retaining(channel.object());
+            int count = kernel == null ? 0 : kernel.removedEntries();
+            if (count > 0) {
+                counts.put(parts.getOrDefault(channel.object(), channel.path()), count);
+            }
+        }
+        return counts;
+    }
+
+    @Override
     public void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException {
         read(message, operation -> Garbage.uses(operation, references()::reach));
     }
@@ -65,14 +145,14 @@ final class ContainerPast implements ReplicaPast {
     @Override
     public void follow(SequencedMessage message) throws ProtocolException {
         References atPoint = references();
-        for (Channel channel : following ? List.<Channel>of() : container.stores.channels()) {
+        for (Channel channel : followed > 0 ? List.<Channel>of() : container.stores.channels()) {
             PositionalKernel kernel = ChannelDriver.positional(channel.object());
             RepeatedContent watched = kernel == null ? null : kernel.watchRepetitions();
             if (watched != null) {
                 repetitions.add(watched);
             }
         }
-        following = true;
+        followed = message.sequenceNumber();
         List<Replica.Operation> operations = new ArrayList<>();
         read(message, operations::add);
         // A restore brings back a structure and removes content from it in one message, so nobody sees that content.

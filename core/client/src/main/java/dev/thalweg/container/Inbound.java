@@ -127,7 +127,8 @@ final class Inbound implements DeltaManager.Handler {
                 operation(message);
                 container.election.operation();
             }
-            case NOOP, REJECT, ACCEPT, NO_CLIENT, CONTROL, UNKNOWN -> {}
+            case NOOP -> container.connection.reloading.noop(message);
+            case REJECT, ACCEPT, NO_CLIENT, CONTROL, UNKNOWN -> {}
             case JOIN, LEAVE, PROPOSE, SUMMARIZE, SUMMARY_ACK, SUMMARY_NACK -> system(message);
         }
         container.parts.recent.minimum(message.minimumSequenceNumber());

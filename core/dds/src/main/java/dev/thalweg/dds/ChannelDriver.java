@@ -4,6 +4,7 @@ import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -124,6 +125,11 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */
     static @Nullable PositionalKernel positional(@Nullable SharedObject<?, ?> object) {
         return object != null && object.kernel() instanceof PositionalKernel kernel ? kernel : null;
+    }
+
+    /** Returns the kernel of a DDS that retains removed entries, or else null. Internal. */
+    static @Nullable RetainingKernel retaining(@Nullable SharedObject<?, ?> object) {
+        return object != null && object.kernel() instanceof RetainingKernel kernel ? kernel : null;
     }
 
     /** Returns the means to find a DDS's pending operations in deleted places, or null if it has no places. Internal. */

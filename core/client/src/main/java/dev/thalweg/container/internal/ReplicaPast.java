@@ -4,6 +4,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,21 @@ public interface ReplicaPast {
      */
     @Nullable
     String forgetEdits(int until);
+
+    /** Returns the removed entries that maps retain. Messages that are {@linkplain #follow followed} update the result. */
+    ErasableEntries erasableEntries();
+
+    /**
+     * Erases removed entries of this point or of an earlier one, and returns whether it still had some. This must precede
+     * the calls that search for references, because the entries can contain handles.
+     */
+    boolean erase(ErasableEntries entries);
+
+    /**
+     * Returns the numbers of removed entries that structures retain, by the key of the part or else by the path.
+     * Structures without any are left out.
+     */
+    Map<String, Integer> retainedEntries();
 
     /** Keeps the structures and attachments that a later message uses. Messages must be passed in order. */
     void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException;

@@ -7,6 +7,7 @@ import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -83,7 +84,22 @@ public final class SuggestionDecisions {
                         new Named(run.properties(), run.length()));
                 position += run.length();
             }
+        } else if (edit instanceof SequenceEdit.Annotate annotate && annotate.values().has(SuggestionKeys.DECIDED)) {
+            runs.forEach(run -> outdated |= namesReplacedUser(annotate.values(), run.properties()));
         }
+    }
+
+    /* A client that has not loaded the document since a user was replaced removes the key with the former id. */
+    private static boolean namesReplacedUser(JsonObject written, JsonObject attributes) {
+        for (int i = 0; i < written.size(); i++) {
+            String key = written.name(i);
+            if (key.startsWith(SuggestionKeys.DELETION) && written.value(i) instanceof JsonNull && !attributes.has(key)
+                    && attributes.get(SuggestionKeys.DECIDED) instanceof JsonObject decided
+                    && SuggestionKeys.hasTag(attributes, SuggestionKeys.id(decided))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /*

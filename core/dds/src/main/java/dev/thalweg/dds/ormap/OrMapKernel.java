@@ -9,6 +9,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.OptimisticState;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -17,11 +18,12 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove map. */
-final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source {
+final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel {
     /*
      * The visible state consists of the sequenced state and all pending operations except removals. A removed key
      * remains visible until the removal is sequenced, because a concurrent addition can still preserve it.
@@ -34,8 +36,8 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
      */
     private final OrMapMode mode;
     private final String replica;
-    private final OptimisticState<HidingMap<OrMapValue>> state;
     private final PendingKeys pending = new PendingKeys();
+    private OptimisticState<HidingMap<OrMapValue>> state;
 
     OrMapKernel(OrMapMode mode, String replica, HidingMap<OrMapValue> sequenced) {
         this.mode = mode;
@@ -189,6 +191,21 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
     @Override
     public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
         return new EarlierOrMap((SharedOrMap) object, this);
+    }
+
+    @Override
+    public int removedEntries() {
+        return state.sequenced().keysKept() - state.sequenced().size();
+    }
+
+    @Override
+    public Map<String, JsonValue> erasableEntries() {
+        return removedEntries() == 0 ? Map.of() : RemovedKeys.values(state.sequenced());
+    }
+
+    @Override
+    public void erase(Set<String> keys, Set<String> overwritten) {
+        state = new OptimisticState<>(RemovedKeys.erase(state.sequenced(), keys, overwritten));
     }
 
     @Override

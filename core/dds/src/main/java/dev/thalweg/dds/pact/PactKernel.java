@@ -3,6 +3,7 @@ package dev.thalweg.dds.pact;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.pact.PactEvent.Aborted;
 import dev.thalweg.dds.pact.PactEvent.Accepted;
 import dev.thalweg.dds.pact.PactEvent.Pending;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * accepted value. It is accepted when every client that was in the quorum at its sequence number has signed it off or
  * left.
  */
-final class PactKernel implements Kernel<PactOperation, PactEvent> {
+final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKernel {
     /*
      * `signoffsByClient` finds the proposals that wait for a client without a scan of all keys. When a client leaves,
      * proposals that waited only for it are accepted at the sequence number of the leave, in the order of their keys.
@@ -179,6 +180,18 @@ final class PactKernel implements Kernel<PactOperation, PactEvent> {
             events.addAll(signOff(pact.key, clientId, sequenceNumber, false));
         }
         return events;
+    }
+
+    /* The sequence number of a deletion decides on later proposals, also in Fluid's clients. */
+    @Override
+    public int removedEntries() {
+        int deleted = 0;
+        for (Pact pact : pacts.values()) {
+            if (pact.accepted != null && pact.accepted.value() == null) {
+                deleted++;
+            }
+        }
+        return deleted;
     }
 
     @Override

@@ -2,12 +2,13 @@ package dev.thalweg.dds.twophaseset;
 
 import dev.thalweg.crdt.TwoPhaseSet;
 import dev.thalweg.dds.SetKernel;
+import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a two-phase set. */
-final class TwoPhaseSetKernel extends SetKernel<TwoPhaseSet, TwoPhaseSetOperation> {
+final class TwoPhaseSetKernel extends SetKernel<TwoPhaseSet, TwoPhaseSetOperation> implements RetainingKernel {
     TwoPhaseSetKernel(TwoPhaseSet sequenced) {
         super(sequenced);
     }
@@ -23,6 +24,12 @@ final class TwoPhaseSetKernel extends SetKernel<TwoPhaseSet, TwoPhaseSetOperatio
     TwoPhaseSetOperation remove(String element) {
         return seen().removed().contains(element) ? null
                 : new TwoPhaseSetOperation.Remove(element, seen().remove(element));
+    }
+
+    /* Only they keep an element from being added again. */
+    @Override
+    public int removedEntries() {
+        return sequencedState().removed().elements().size();
     }
 
     @Override

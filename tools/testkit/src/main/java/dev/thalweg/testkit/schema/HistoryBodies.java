@@ -11,6 +11,7 @@ import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
+import dev.thalweg.testkit.schema.JsonType.Dictionary;
 import java.util.List;
 
 /** The bodies of requests about the history of service documents. */
@@ -64,12 +65,17 @@ final class HistoryBodies {
                     object(optional("sequenceNumber", INTEGER, "The point that stays; by default the latest one."))),
             new Definition("ErasureResult", "What an erasure has done.", object(
                     required("oldest", INTEGER, "The point at which the history now begins."),
-                    required("deletedVersions", ref("NamedVersion").list(), "The latest point first."))),
+                    required("deletedVersions", ref("NamedVersion").list(), "The latest point first."),
+                    optional("retainedEntries", new Dictionary(INTEGER),
+                            "The numbers of removed entries that have stayed, by part or path."))),
             new Definition("UserReplacement", "A user, and who takes their place.", object(required("id", TEXT, ""),
                     required("newId", TEXT, ""), required("newName", TEXT, ""),
-                    optional("after", TEXT, "The member next of the previous page."))),
+                    optional("after", TEXT, "The member next of the previous page."),
+                    optional("listFailures", BOOLEAN, "Whether failed documents are listed instead of an error."))),
             new Definition("UserReplacementPage", "The progress of a replacement.", object(
                     required("documents", TEXT.list(), "The ids of those that have changed."),
+                    optional("failures", object(required("id", TEXT, ""), required("status", INTEGER, ""),
+                            required("message", TEXT, "")).list(), "The documents that can still name the user."),
                     optional("next", TEXT, "Missing on the last page."))),
             new Definition("RestoreRequest", "What is restored.", object(required("sequenceNumber", INTEGER, ""),
                     optional("parts", TEXT.list(), "By default all parts."))),

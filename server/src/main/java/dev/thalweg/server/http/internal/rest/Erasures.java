@@ -34,6 +34,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             RewriteRequest.Handler {
     private static final String POINT = "sequenceNumber";
     private static final String ALL = "all";
+    private static final String INCOMPLETE = " has not been changed completely. Repeat the request;"
+            + " the log of the service has the cause";
     private static final int MAX_NAME = 256;
     private static final int PAGE = 1000;
     /* A request for a tenant begins no further document after this time. */
@@ -49,7 +51,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     }
 
     /**
-     * Replaces a user in a page of the documents of a tenant, and returns the response of the route.
+     * Replaces a user in a page of the documents of a tenant, and returns the response of the route. A document that cannot
+     * be changed does not stop the others.
      *
      * @param after the id of a document, or empty for the first page
      */
@@ -57,15 +60,17 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             throws Refusal, StoreException, ProtocolException {
         JsonObject arguments = JsonObject.builder().put("id", Management.checked("id", body.string("id")))
                 .put("newId", Management.checked("newId", body.string("newId"))).put("newName", name(body)).build();
+        boolean listsFailures = body.optionalBool("listFailures", false);
         long end = System.nanoTime() + PAGE_NANOS;
         List<String> changed = new ArrayList<>();
+        List<Failed> failed = new ArrayList<>();
         List<DocumentKey> page = store.documents(new DocumentKey(tenant, after), PAGE);
         String next = null;
         for (DocumentKey key : page) {
             if (!key.tenantId().equals(tenant)) {
                 break;
             }
-            if (replaceUser(store, key, arguments)) {
+            if (replaceUser(store, key, arguments, failed)) {
                 changed.add(key.documentId());
             }
             if (System.nanoTime() - end > 0 || page.size() == PAGE && key.equals(page.getLast())) {
@@ -73,7 +78,22 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 break;
             }
         }
-        return JsonObject.builder().put("documents", JsonArray.ofStrings(changed)).putIfPresent("next", next).build();
+        if (!failed.isEmpty() && !listsFailures) {
+            // Programs that do not know the list would take the response for a success.
+            Failed first = failed.getFirst();
+            throw new Refusal(first.status, first.message + (next == null ? "" : ". Continue after " + next)
+                    + ". With listFailures, the response names all documents that fail", first.status == 503 ? 1 : 0);
+        }
+        return JsonObject.builder().put("documents", JsonArray.ofStrings(changed))
+                .putIfPresent("failures",
+                        failed.isEmpty() ? null : new JsonArray(failed.stream().map(Failed::toJson).toList()))
+                .putIfPresent("next", next).build();
+    }
+
+    private record Failed(String id, int status, String message) {
+        JsonValue toJson() {
+            return JsonObject.builder().put("id", id).put("status", status).put("message", message).build();
+        }
     }
 
     private static String name(JsonObject body) throws ProtocolException {
@@ -84,24 +104,31 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         return name;
     }
 
-    /* Only the documents that name the user are closed. */
-    private boolean replaceUser(ManagedStore store, DocumentKey key, JsonObject arguments)
-            throws Refusal, StoreException {
+    /* Only the documents that name the user are closed. Throws if the cause is not in the document. */
+    private boolean replaceUser(ManagedStore store, DocumentKey key, JsonObject arguments, List<Failed> failed)
+            throws Refusal {
+        String id = key.documentId();
         try {
-            if (!changes(ofUser(key, arguments), store, key)) {
+            ReplacedAuthor author = author(arguments);
+            if (!changes(Redaction.ofUser(store, key, author, author), store, key)) {
                 return false;
             }
             var unused = ask(key, arguments);
             return true;
         } catch (ProtocolException e) {
-            throw new Refusal(422, "The document " + key.documentId() + " is damaged: " + e.getMessage());
+            failed.add(new Failed(id, 422, "The document " + id + " is damaged: " + e.getMessage()));
+        } catch (StoreException | RuntimeException e) {
+            failed.add(new Failed(id, 503, incomplete(key, e)));
         } catch (Refusal e) {
-            if (e.status() == 404) {
-                // It was deleted meanwhile.
-                return false;
+            String message = String.valueOf(e.getMessage());
+            if (e.status() == 422 || e.status() == 500 || message.endsWith(INCOMPLETE)) {
+                failed.add(new Failed(id, e.status(), message));
+            } else if (e.status() != 404) {
+                // 404 means that it was deleted meanwhile.
+                throw e;
             }
-            throw e;
         }
+        return false;
     }
 
     private static boolean changes(Redaction redaction, ManagedStore store, DocumentKey key)
@@ -126,9 +153,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         return versions.all().stream().anyMatch(version -> !redaction.user(version.user()).equals(version.user()));
     }
 
-    private Redaction ofUser(DocumentKey key, JsonObject arguments) throws ProtocolException {
-        return Redaction.ofUser(documents.store(), key, arguments.string("id"), arguments.string("newId"),
-                arguments.string("newName"));
+    private static ReplacedAuthor author(JsonObject arguments) throws ProtocolException {
+        return new ReplacedAuthor(arguments.string("id"), arguments.string("newId"), arguments.string("newName"));
     }
 
     private JsonObject ask(DocumentKey key, JsonObject arguments) throws Refusal, StoreException, ProtocolException {
@@ -156,7 +182,11 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                         .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()),
                                 arguments.optionalBool(ALL, false));
             } else {
-                new HistoryRewrite(documents, replicas, key, ofUser(key, arguments)).redact();
+                ReplacedAuthor author = author(arguments);
+                AuthoredContent content = AuthoredContent.read(documents.store(), key, author);
+                new HistoryRewrite(documents, replicas, key,
+                        Redaction.ofUser(documents.store(), key, author, content.suggestions()))
+                        .redact(content.reload());
             }
             return new ConnectError(RewriteRequest.DONE, result.toJson());
         } catch (Refusal e) {
@@ -165,10 +195,14 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             return new ConnectError(422,
                     "The service cannot read the document " + key.documentId() + ": " + e.getMessage());
         } catch (StoreException | RuntimeException e) {
-            System.getLogger(Erasures.class.getName()).log(System.Logger.Level.ERROR,
-                    "cannot change the history of " + key, e);
-            return new ConnectError(503, "The history of " + key.documentId()
-                    + " has not been changed completely. Repeat the request; the log of the service has the cause", 1);
+            return new ConnectError(503, incomplete(key, e), 1);
         }
+    }
+
+    /* Logs a failure, and returns the message for the caller. */
+    private static String incomplete(DocumentKey key, Exception cause) {
+        System.getLogger(Erasures.class.getName()).log(System.Logger.Level.ERROR,
+                "cannot change the history of " + key, cause);
+        return "The history of " + key.documentId() + INCOMPLETE;
     }
 }

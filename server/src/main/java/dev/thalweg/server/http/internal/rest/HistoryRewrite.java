@@ -1,19 +1,24 @@
 package dev.thalweg.server.http.internal.rest;
 
+import dev.thalweg.container.internal.ErasableEntries;
 import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reload;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.LogRewrite;
@@ -24,6 +29,7 @@ import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,12 +56,16 @@ final class HistoryRewrite {
     private final DocumentKey key;
     private final Redaction redaction;
     private final PastStates states;
-    private final int head;
     private final List<LoggedMessage> packed;
     /* The summaries, the oldest first. */
     private final List<Version> chain = new ArrayList<>();
     /* For each of them that has been dealt with, the commit that takes its place. */
     private final Map<String, String> commits = new HashMap<>();
+    private int head;
+    /* What clients are told about the content that they have loaded; null if it has not changed. */
+    private @Nullable String reload;
+    /* The removed entries that the first summary has. */
+    private Map<String, Integer> retained = Map.of();
 
     HistoryRewrite(DocumentStorage documents, Replicas replicas, DocumentKey key, Redaction redaction)
             throws Refusal, StoreException, ProtocolException {
@@ -79,8 +89,13 @@ final class HistoryRewrite {
         packed = redaction.packedMessages();
     }
 
-    /** Applies the redaction to everything that is stored. */
-    void redact() throws Refusal, StoreException, ProtocolException {
+    /**
+     * Applies the redaction to everything that is stored.
+     *
+     * @param notice the {@link Reload} for the clients, or null if the content stays
+     */
+    void redact(@Nullable String notice) throws Refusal, StoreException, ProtocolException {
+        reload = notice;
         redactSummaries();
         activate(0);
         moveClientRefs(commit -> store(commit, commit.tree(), commit.parents()));
@@ -98,6 +113,7 @@ final class HistoryRewrite {
         Version first = chain.getFirst();
         int oldest = first.sequenceNumber();
         if (oldest >= wanted && (oldest == 0 || first.commit().parents().equals(ERASED))) {
+            retained = states.retainedEntries(first);
             redactSummaries();
         } else {
             oldest = rebuildSummaries(wanted, all);
@@ -109,7 +125,10 @@ final class HistoryRewrite {
         new UnusedObjects(store, key).deleteAll(oldest);
         deleteMessages(oldest);
         rewriting.overwriteJournals();
-        return JsonObject.builder().put("oldest", oldest).put("deletedVersions", new JsonArray(deleted)).build();
+        JsonObject.Builder counts = JsonObject.builder();
+        retained.forEach((structure, count) -> counts.put(structure, count.intValue()));
+        return JsonObject.builder().put("oldest", oldest).put("deletedVersions", new JsonArray(deleted))
+                .put("retainedEntries", counts.build()).build();
     }
 
     private void redactSummaries() throws StoreException, ProtocolException {
@@ -144,6 +163,13 @@ final class HistoryRewrite {
         }
         Version base = base(point);
         ReplicaPast past = states.load(base.id(), point, start.lastEdit());
+        ErasableEntries entries = past.erasableEntries();
+        if (!entries.byPath().isEmpty() && point < head) {
+            ReplicaPast following = states.load(base.id(), point, start.lastEdit());
+            entries = following.erasableEntries();
+            follow(following, point);
+        }
+        reload = past.erase(entries) ? Reload.REQUIRED : null;
         LogReader later = new LogReader(store, key, point, head);
         for (LoggedMessage message = later.next(); message != null; message = later.next()) {
             past.keepWhatIsUsedBy(message.read());
@@ -152,9 +178,11 @@ final class HistoryRewrite {
         GitCommit first = NamedVersions.commit(base.commit().tree(),
                 last == null ? base.commit().seconds() * 1000 : last.timestamp(), "History erased before " + point);
         String previous = store(first, write(PastStates.summary(past, removed, past.protocol()), base), ERASED);
+        retained = past.retainedEntries();
         for (Version summary : chain) {
             if (summary.sequenceNumber() > point) {
                 ReplicaPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
+                var unused = own.erase(entries);
                 previous = store(summary.commit(), write(PastStates.summary(own, removed, summary.state()), summary),
                         List.of(previous));
             }
@@ -173,11 +201,15 @@ final class HistoryRewrite {
             return 0;
         }
         ReplicaPast past = states.load(base(start.point()).id(), start.point(), start.lastEdit());
-        LogReader later = new LogReader(store, key, start.point(), head);
+        follow(past, start.point());
+        return past.lastUseOfDeleted();
+    }
+
+    private void follow(ReplicaPast past, int point) throws StoreException, ProtocolException {
+        LogReader later = new LogReader(store, key, point, head);
         for (LoggedMessage message = later.next(); message != null; message = later.next()) {
             past.follow(message.read());
         }
-        return past.lastUseOfDeleted();
     }
 
     private Version base(int point) {
@@ -220,9 +252,17 @@ final class HistoryRewrite {
 
     /* Redacts the messages after a sequence number, and then makes the new summaries those of the document. */
     private void activate(int after) throws Refusal, StoreException, ProtocolException {
+        // The request that completes an interrupted one may find no content to change.
+        tellClients();
+        // The chunks of an edit fit together only if all of them change at once, also those in summaries.
+        List<LoggedMessage> together = new ArrayList<>(packed);
+        together.removeIf(message -> message.sequenceNumber() <= after);
         LogReader log = new LogReader(store, key, after, head);
         for (List<LoggedMessage> page = log.nextPage(); !page.isEmpty(); page = log.nextPage()) {
-            List<LoggedMessage> changed = page.stream().map(redaction::message).filter(Objects::nonNull).toList();
+            List<LoggedMessage> changed = new ArrayList<>();
+            // So do the operations that set and remove the key of a suggested deletion.
+            page.stream().map(redaction::message).filter(Objects::nonNull).forEach(message -> (!message.shapesQuorum()
+                    && message.json().contains(SuggestionKeys.DELETION) ? together : changed).add(message));
             if (!changed.isEmpty()) {
                 rewrite(changed, null);
             }
@@ -230,9 +270,6 @@ final class HistoryRewrite {
         // The retention may have deleted a part meanwhile.
         SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
         objects.requireComplete(objects.commit(latest()).tree(), null);
-        // The chunks of an edit fit together only if all of them change at once, also those in summaries.
-        List<LoggedMessage> together = new ArrayList<>(packed);
-        together.removeIf(message -> message.sequenceNumber() <= after);
         // The service reads the acknowledgements after the latest summary, and needs the commits that they name.
         for (LoggedMessage logged : store.quorumMessages(key, chain.getLast().sequenceNumber(), head + 1)) {
             SequencedMessage message = logged.read();
@@ -243,6 +280,23 @@ final class HistoryRewrite {
         }
         together.sort(Comparator.comparingInt(LoggedMessage::sequenceNumber));
         rewrite(together, new RefChange(key, key.documentId(), chain.getLast().id(), latest(), Set.of()));
+        // For those that have loaded the document since the first notice.
+        tellClients();
+    }
+
+    private void tellClients() throws StoreException, ProtocolException {
+        if (reload != null) {
+            SequencedMessage last = message(head);
+            SequencedMessage noop = new SequencedMessage(null, head + 1,
+                    last == null ? chain.getLast().state().minimumSequenceNumber() : last.minimumSequenceNumber(), -1,
+                    -1, MessageType.NOOP, RawJson.of(JsonValue.parse(reload)), null, null, null,
+                    Math.max(documents.now(), last == null ? 0 : last.timestamp()));
+            JsonWriter json = new JsonWriter();
+            noop.write(json);
+            LoggedMessage logged = LoggedMessage.of(noop, json.toString());
+            store.write(List.of(new StoreWrite.Append(key, List.of(logged), null, null)));
+            head++;
+        }
     }
 
     private void rewrite(List<LoggedMessage> messages, @Nullable RefChange ref) throws Refusal, StoreException {
@@ -269,7 +323,7 @@ final class HistoryRewrite {
     /**
      * Deletes the versions before a point, redacts the others, and returns the deleted ones.
      *
-     * @param statesOnly whether those that contain operations are replaced by their states
+     * @param statesOnly whether those that contain operations or removed entries are replaced by their states
      */
     private List<NamedVersion> rewriteVersions(int from, boolean statesOnly)
             throws Refusal, StoreException, ProtocolException {
@@ -279,8 +333,9 @@ final class HistoryRewrite {
             }
             NamedVersion kept = version;
             VersionObjects objects = new VersionObjects(documents, key);
-            SummaryNode.Tree state = statesOnly && !objects.isState(version)
-                    ? states.version(version.id(), version.sequenceNumber()) : null;
+            SummaryNode.Tree state = !statesOnly ? null : objects.isState(version)
+                    ? states.withoutRemovedEntries(version.id(), version.sequenceNumber())
+                    : states.version(version.id(), version.sequenceNumber());
             if (state != null) {
                 kept = objects.ofState(version, state);
                 documents.put(key, objects.added());

@@ -11,6 +11,7 @@ import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.Version;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
@@ -61,12 +62,35 @@ record PastStates(Replicas replicas, DocumentKey key) {
 
     /** Returns the summary of a named version, with handles to its base, or null if the service cannot write one. */
     SummaryNode.@Nullable Tree version(String base, int point) throws StoreException {
-        ReplicaPast past;
+        ReplicaPast past = loadIfReadable(base, point);
+        if (past == null) {
+            return null;
+        }
+        var unused = past.erase(past.erasableEntries());
+        return version(past, point);
+    }
+
+    /** Returns the same for a version that is a state already, but null unless it has removed entries of maps. */
+    SummaryNode.@Nullable Tree withoutRemovedEntries(String version, int point) throws StoreException {
+        ReplicaPast past = loadIfReadable(version, point);
+        return past != null && past.erase(past.erasableEntries()) ? version(past, point) : null;
+    }
+
+    /** See {@link ReplicaPast#retainedEntries}. The result is empty if the service cannot read the summary. */
+    Map<String, Integer> retainedEntries(Version summary) throws StoreException {
+        ReplicaPast past = loadIfReadable(summary.id(), summary.sequenceNumber());
+        return past == null ? Map.of() : past.retainedEntries();
+    }
+
+    private @Nullable ReplicaPast loadIfReadable(String base, int point) throws StoreException {
         try {
-            past = load(base, point, point);
+            return load(base, point, point);
         } catch (ProtocolException unreadable) {
             return null;
         }
+    }
+
+    private static SummaryNode.Tree version(ReplicaPast past, int point) {
         ProtocolState quorum = past.protocol();
         // Tasks and queues name the members by their connections, so these stay, but not their users.
         List<ProtocolState.Member> members = quorum.members().stream()

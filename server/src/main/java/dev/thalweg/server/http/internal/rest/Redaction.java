@@ -13,7 +13,10 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.NamedVersion;
+import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -58,16 +62,39 @@ final class Redaction {
                 value -> StoredComments.replace(value, StoredComments::withoutSurroundings));
     }
 
-    /** Returns one that gives a user another id and name, and drops the other members of the claim {@code user}. */
-    static Redaction ofUser(DocumentStore store, DocumentKey key, String id, String newId, String newName) {
-        JsonValue wanted = JsonValue.of(id);
-        JsonObject replacement = JsonObject.of("id", JsonValue.of(newId), "name", JsonValue.of(newName));
-        ReplacedAuthor suggestions = new ReplacedAuthor(id, newId, newName);
+    /**
+     * Returns one that gives a user another id and name, and drops the other members of the claim {@code user}.
+     *
+     * @param suggestions the replacement in suggestions, which can have another new id
+     */
+    static Redaction ofUser(DocumentStore store, DocumentKey key, ReplacedAuthor author, ReplacedAuthor suggestions) {
+        JsonValue wanted = JsonValue.of(author.id());
+        JsonObject replacement = JsonObject.of("id", JsonValue.of(author.newId()), "name",
+                JsonValue.of(author.newName()));
         return new Redaction(store, key, user -> wanted.equals(Authors.user(user).get("id")) ? replacement : user,
-                value -> StoredComments.replace(suggestions.replace(value),
-                        comment -> wanted.equals(comment.get("author"))
-                                ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName))
-                                : comment));
+                value -> author.replaceInComments(suggestions.replace(value)));
+    }
+
+    /** Passes on each operation and each part of a summary or named version that can name an author. */
+    static void readContent(DocumentStore store, DocumentKey key, Consumer<JsonValue> reader)
+            throws StoreException, ProtocolException {
+        Redaction reading = new Redaction(store, key, user -> user, value -> {
+            reader.accept(value);
+            return value;
+        });
+        var unused = reading.packedMessages();
+        LogReader log = new LogReader(store, key, -1, LogReader.END);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            reading.message(message);
+        }
+        for (Version each = Version.latest(store, key); each != null; each = each.previous(store, key)) {
+            reading.tree(each.commit().tree());
+        }
+        for (NamedVersion version : NamedVersions.read(store, key).all()) {
+            if (store.object(key, version.id()) instanceof GitCommit commit) {
+                reading.tree(commit.tree());
+            }
+        }
     }
 
     JsonObject user(JsonObject claim) {

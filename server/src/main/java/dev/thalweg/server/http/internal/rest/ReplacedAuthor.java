@@ -1,12 +1,49 @@
 package dev.thalweg.server.http.internal.rest;
 
+import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.Set;
 
-/** Gives the suggestions of a user another author, in operations and in the parts of summaries. */
+/** Gives the suggestions and comments of a user another author, in operations and in the parts of summaries. */
 record ReplacedAuthor(String id, String newId, String newName) {
+    /**
+     * Returns the replacement for a document. A character has one key for each user who suggests deleting it, so two such
+     * users must not get the same id.
+     *
+     * @param deleting the users who have suggested deletions in the document
+     */
+    ReplacedAuthor among(Set<String> deleting) {
+        String free = newId;
+        for (int number = 2; !free.equals(id) && deleting.contains(id) && deleting.contains(free); number++) {
+            free = newId + "#" + number;
+        }
+        return new ReplacedAuthor(id, free, newName);
+    }
+
+    /** Adds the users whom the keys of suggested deletions name to a set. */
+    static void findDeleting(JsonValue value, Set<String> users) {
+        if (value instanceof JsonArray array) {
+            array.values().forEach(element -> findDeleting(element, users));
+        } else if (value instanceof JsonObject object) {
+            for (int i = 0; i < object.size(); i++) {
+                if (object.name(i).startsWith(SuggestionKeys.DELETION)) {
+                    users.add(object.name(i).substring(SuggestionKeys.DELETION.length()));
+                }
+                findDeleting(object.value(i), users);
+            }
+        }
+    }
+
+    JsonValue replaceInComments(JsonValue value) {
+        return StoredComments.replace(value, comment -> JsonValue.of(id).equals(comment.get("author"))
+                ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName))
+                : comment);
+    }
+
+    /** Replaces the author in suggestions. */
     JsonValue replace(JsonValue value) {
         if (value instanceof JsonArray array) {
             return new JsonArray(array.values().stream().map(this::replace).toList());
