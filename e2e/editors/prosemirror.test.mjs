@@ -1,5 +1,6 @@
 // What the binding of ProseMirror does besides merging: unknown and unsafe content, initial content, undo, rights and cursors.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
@@ -56,6 +57,8 @@ test("an attribute that is null does not become its default", () => {
     const content = (pages) => own.node("doc", null, own.node("paragraph", { pages }, own.node("citation", { pages })));
     const editor = editorOf(content(null), { schema: own });
     assertDocument(editor.doc, content(null));
+    const { stored } = JSON.parse(readFileSync(new URL("../released/data/ff267fd4/editors/null.json", import.meta.url), "utf8"));
+    assertDocument(editorOf(stored, { schema: own }).doc, content(null));
     for (const pages of [8, null, 3, null]) {
         editor.edit((tr) => tr.setNodeAttribute(0, "pages", pages).setNodeAttribute(1, "pages", pages));
         assertDocument(editor.doc, content(pages));

@@ -91,7 +91,8 @@ class StoredProductionTest {
     List<DynamicTest> isReadCompletely() throws Exception {
         List<DynamicTest> tests = new ArrayList<>();
         for (Release release : Release.all()) {
-            if (release.manifest().has("production")) {
+            if (release.manifest().has("production")
+                    && release.toString().matches(System.getProperty("thalweg.released", ".*"))) {
                 for (JsonObject stored : objects(release.manifest().array("production"))) {
                     // A list names copies of the same data.
                     for (String data : stored.get("data") instanceof JsonArray copies ? copies.strings()
@@ -185,6 +186,10 @@ class StoredProductionTest {
                     online ? service.address() : receiver, online);
             case "device" -> StoredDevice.read(store(release, entry), entry,
                     online ? service.address() : entry.string("address"), online);
+            case "lease" -> StoredLease.read(service.address(), entry);
+            case "lease on a device" -> StoredLease.send(store(release, entry), service.address(), entry);
+            case "removed string" -> StoredLease.editRemoved(service.address(), entry);
+            case "migration" -> StoredLease.migrate(service.address(), entry);
             default -> ServiceDocuments.read(service.address(), entry);
         };
         assertThat(CanonicalJson.of(read)).as(entry.string("about")).isEqualTo(CanonicalJson.of(expected));
