@@ -378,7 +378,12 @@ class ErasureTest {
                 List<String> states = IntStream.rangeClosed(wanted, last).mapToObj(at -> shownAt(plan, at)).toList();
                 CompletableFuture<ErasureResult> erasure = plan.backend.eraseHistory("plan", wanted);
                 editors.forEach(editor -> editor.edit(dossier -> dossier.text().insertText(0, "meanwhile")));
-                oldest = get(erasure).oldest();
+                // Whether a later edit repeats a removed node depends on the order in which the edits have arrived.
+                oldest = get(erasure.exceptionallyCompose(refusal -> {
+                    assertFails(erasure, 409, "The first point that erases this content is ");
+                    return plan.backend.eraseHistory("plan",
+                            Integer.parseInt(refusal.getMessage().replaceAll(".* ", "")));
+                })).oldest();
                 for (int point = oldest; point <= last; point++) {
                     assertThat(shownAt(plan, point)).as("seed %d, point %d", seed, point)
                             .isEqualTo(states.get(point - wanted));
