@@ -128,6 +128,10 @@ final class EmbeddedDocumentService implements DocumentService {
     public void uploadSummary(SummaryNode.Tree tree, @Nullable String parent, Outcome<String> outcome) {
         documents.request(grant, documentId(), timers, outcome, () -> {
             grant.require(Scopes.SUMMARY_WRITE);
+            // Its handles would copy parts of that summary.
+            if (parent != null && !limits().permits(key, scopes(), parent)) {
+                throw new RestException(404, "No such object: " + parent);
+            }
             return documents.stored().upload(key, tree, parent);
         });
     }

@@ -28,7 +28,39 @@ public record Version(String id, GitCommit commit, ProtocolState state) {
     /** Returns the summary before this one, or null if there was none or it has been deleted. */
     public @Nullable Version previous(DocumentStore store, DocumentKey document)
             throws StoreException, ProtocolException {
-        return commit.parents().isEmpty() ? null : read(store, document, commit.parents().get(0));
+        if (commit.parents().isEmpty()) {
+            return null;
+        }
+        String parent = commit.parents().get(0);
+        try {
+            return read(store, document, parent);
+        } catch (ProtocolException e) {
+            if (isPartlyDeleted(store, document, parent)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /* Retention deletes the objects of a summary in several transactions, and its commit last. */
+    private static boolean isPartlyDeleted(DocumentStore store, DocumentKey document, String id) throws StoreException {
+        if (!(store.object(document, id) instanceof GitCommit commit
+                && store.object(document, commit.tree()) instanceof GitTree root)) {
+            return true;
+        }
+        GitTree.Entry protocol = root.entry(ProtocolState.FOLDER);
+        if (protocol == null) {
+            return false;
+        }
+        if (!(store.object(document, protocol.id()) instanceof GitTree folder)) {
+            return true;
+        }
+        for (GitTree.Entry entry : folder.entries()) {
+            if (store.objectInfo(document, entry.id()) == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the last sequence number that it covers. */

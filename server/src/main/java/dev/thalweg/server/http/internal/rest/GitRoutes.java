@@ -180,11 +180,13 @@ final class GitRoutes {
         }
         List<JsonValue> versions = new ArrayList<>();
         while (versions.size() < count) {
-            if (store.objectInfo(key, id) == null || !documents.limits().permits(key, scopes, id)) {
+            // One read decides, because retention can delete it at any moment.
+            GitObject object = documents.limits().permits(key, scopes, id) ? store.object(key, id) : null;
+            if (object == null) {
                 // It was deleted, because it was old, or it is too old for this token.
                 break;
             }
-            GitCommit commit = found(objects, id, GitCommit.class);
+            GitCommit commit = object instanceof GitCommit read ? read : found(objects, id, GitCommit.class);
             versions.add(GitJson.commit(id, commit));
             if (commit.parents().isEmpty()) {
                 break;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a token that is limited to the history since a time may read: the last summary at that time, and all
- * after it. Other tokens cost nothing. Thread-safe; blocks.
+ * after it. If that has been deleted, it is the oldest one that is left. Other tokens cost nothing. Thread-safe; blocks.
  */
 public final class HistoryLimits {
     /* Ids of all documents together; about 30 MB. */
@@ -131,12 +131,7 @@ public final class HistoryLimits {
                 return known;
             }
         }
-        Version summary = Version.latest(store, limit.key());
-        while (summary != null && summary.commit().seconds() > limit.since()) {
-            summary = summary.previous(store, limit.key());
-        }
-        Permitted found = new Permitted(summary == null ? 0 : summary.sequenceNumber(),
-                new ObjectSet(store, limit.key()));
+        Permitted found = new Permitted(firstPoint(limit), new ObjectSet(store, limit.key()));
         if (limit.since() + SETTLED_SECONDS < clock.getAsLong() / 1000.0) {
             synchronized (this) {
                 cached.putIfAbsent(limit, found);
@@ -144,6 +139,26 @@ public final class HistoryLimits {
             }
         }
         return found;
+    }
+
+    private int firstPoint(Limit limit) throws StoreException, ProtocolException {
+        DocumentKey key = limit.key();
+        Version summary = Version.latest(store, key);
+        if (summary == null) {
+            if (store.ref(key, key.documentId()) != null) {
+                throw new StoreException("the latest summary of " + key + " is missing");
+            }
+            return 0;
+        }
+        while (summary.commit().seconds() > limit.since()) {
+            Version previous = summary.previous(store, key);
+            if (previous == null) {
+                // Unless the document is newer than the limit, the summary of that time has been deleted.
+                return Math.floor(limit.created() / 1000) > limit.since() ? 0 : summary.sequenceNumber();
+            }
+            summary = previous;
+        }
+        return summary.sequenceNumber();
     }
 
     private synchronized void grown(Limit limit, Permitted permitted, int count) {
