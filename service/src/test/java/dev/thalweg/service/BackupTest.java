@@ -70,7 +70,7 @@ class BackupTest {
         return files;
     }
 
-    private static void execute(Place place, String... statements) throws Exception {
+    static void execute(Place place, String... statements) throws Exception {
         try (Connection connection = switch (place) {
             case Place.Folder data -> DriverManager
                     .getConnection("jdbc:sqlite:" + data.path().resolve("documents.sqlite"));

@@ -18,14 +18,19 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.service.internal.backup.Repair;
+import dev.thalweg.service.internal.backup.Report;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,9 +38,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes into the store what earlier releases have accepted from faulty clients, and runs verify and repair. */
@@ -141,6 +148,83 @@ class RepairTest {
 
         assertThat(ends(0, "verify", place)).contains("is intact");
         assertThat(add(place, "cake")).containsExactlyInAnyOrder("soup", "bread", "tea", "fruit", "cake");
+    }
+
+    /* Repairs a damaged summary, so that there are two good ones, and returns the map's blob in the latest one. */
+    private static String summarized(Place place) throws Exception {
+        add(place, "soup");
+        damageSummary(place, true);
+        ends(0, "repair", place, NAME);
+        try (Storage storage = Storage.open(place)) {
+            return new SummaryStore(new StagedObjects(storage.documents(), LUNCH))
+                    .list(Version.latest(storage.documents(), LUNCH).commit().tree(), true).stream()
+                    .filter(part -> part.path().equals(".channels/A/.channels/_C/header")).findAny().orElseThrow().id();
+        }
+    }
+
+    private static void truncate(Place place, String id) throws Exception {
+        BackupTest.execute(place, "UPDATE " + (place instanceof Place.Database ? "thalweg." : "")
+                + "object SET bytes = substr(bytes, 1, 20) WHERE id = '" + id + "'");
+    }
+
+    /* Without a later edit, the new summary has a blob with the id of the damaged one. */
+    @ParameterizedTest
+    @CsvSource({"folder, false", "folder, true", "database, false"})
+    void replacesABlobThatWasTruncatedInTheStore(String kind, boolean edited) throws Exception {
+        Place place = StoredService.place(kind, folder);
+        truncate(place, summarized(place));
+        if (edited) {
+            append(place, "one", List.of(set("tea")));
+        }
+
+        assertThat(ends(1, "verify", place)).contains("does not match its checksum");
+        assertThat(ends(0, "repair", place, NAME)).contains("Repaired " + NAME);
+
+        assertThat(ends(0, "verify", place)).contains("is intact");
+        assertThat(add(place, "cake")).contains("soup", "cake").hasSize(edited ? 3 : 2);
+    }
+
+    @Test
+    void doesNotReportSuccessWhileAnEarlierVersionStaysDamaged() throws Exception {
+        Place place = new Place.Folder(folder);
+        String earlier = summarized(place);
+        append(place, "one", List.of(set("tea")));
+        damageSummary(place, true);
+        ends(0, "repair", place, NAME);
+        truncate(place, earlier);
+
+        assertThat(ends(1, "repair", place, NAME)).contains("have damaged objects: " + earlier)
+                .doesNotContain("Repaired", "needs no repair");
+    }
+
+    @Test
+    void repairsWhileAUserTypes() throws Exception {
+        Place place = StoredService.place("database", folder);
+        add(place, "soup");
+        append(place, "one", List.of("{\"type\":\"set\"}"));
+        try (Storage service = Storage.open(place); Storage command = Storage.existing(place)) {
+            // The service takes the document back for each key, here directly after the first three claims.
+            AtomicInteger keys = new AtomicInteger(3);
+            ManagedStore contested = (ManagedStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+                    new Class<?>[] {ManagedStore.class, FencedStore.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("write") && keys.getAndDecrement() > 0) {
+                            ((FencedStore) service.documents()).claim(LUNCH);
+                        }
+                        try {
+                            return method.invoke(command.documents(), arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
+            List<String> lines = new ArrayList<>();
+            assertThat(new Repair(contested, LUNCH).run(new Report(lines::add))).isTrue();
+            assertThat(lines.getLast()).startsWith("Repaired");
+
+            append(place, "two", List.of("{\"type\":\"set\"}"));
+            keys.set(Integer.MAX_VALUE);
+            assertThat(new Repair(contested, LUNCH).run(new Report(lines::add))).isFalse();
+            assertThat(lines.getLast()).startsWith(NAME + " was not repaired");
+        }
     }
 
     @Test

@@ -128,8 +128,6 @@ final class StoredLease {
         try (ThalwegClient client = client(address, entry.string("user"), Scopes.ALL)) {
             SharedDocument<Lease> document = get(client.openExisting(id, Lease.TYPE, store));
             document.onReturnedWork(work -> returned.add(work.document().notes.snapshot()));
-            // The repair of an undo is a further edit, which begins when the document has caught up.
-            get(document.synced());
             get(document.synced());
             return JsonObject.builder().put("device", document.read(Lease::contents))
                     .put("service", get(client.read(id, Lease.TYPE, Lease::contents)))

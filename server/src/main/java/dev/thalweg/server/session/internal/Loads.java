@@ -262,7 +262,8 @@ public final class Loads {
 
         private @Nullable GitObject inMemory(String id) {
             GitObject object = earlier.get(id);
-            return object != null ? object : used.get(id);
+            // One that was damaged may have been repaired since.
+            return object != null && object.id().equals(id) ? object : used.get(id);
         }
 
         @Override

@@ -76,6 +76,17 @@ public final class DocumentReader {
         return damage();
     }
 
+    /** Returns the ids of the objects that do not match their checksums. */
+    public List<String> damagedObjects() throws StoreException {
+        List<String> damaged = new ArrayList<>();
+        for (String id : ids()) {
+            if (object(id) == null && store.objectInfo(document, id) != null) {
+                damaged.add(id);
+            }
+        }
+        return damaged;
+    }
+
     /** Returns the ids of all objects. */
     public List<String> ids() throws StoreException {
         List<String> ids = new ArrayList<>();

@@ -2,12 +2,16 @@ package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.FencedStore;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.storage.GitCommit;
+import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.SummaryStore;
 import java.util.HashSet;
@@ -15,22 +19,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and repairs documents that are stored correctly, but that clients cannot use, because a faulty client has
- * written a summary or an operation that the service did not check.
+ * Finds and repairs documents that clients cannot use, because a faulty client has written a summary or an operation
+ * that the service did not check, or because a stored part of a summary is damaged.
  *
  * <p>A repair only adds a summary, at the end of the log. So the document keeps its id, members and history, and
  * clients with an earlier state can continue. The parent of that summary is the last good one, which takes the damaged
  * ones out of the versions.
  */
 public final class Repair {
-    private final DocumentStore store;
+    private static final int ROUNDS = 3;
+    private static final int WRITE_ATTEMPTS = 10;
+
+    private final ManagedStore store;
     private final DocumentKey document;
+    /* The ids of those that do not match their checksums. */
+    private final Set<String> damagedObjects = new TreeSet<>();
+    private boolean changed;
 
     /** Creates the repair of one document. */
-    public Repair(DocumentStore store, DocumentKey document) {
+    public Repair(ManagedStore store, DocumentKey document) {
         this.store = store;
         this.document = document;
     }
@@ -44,10 +55,10 @@ public final class Repair {
         }
         Replay replay;
         try {
-            replay = new Replay(store, document, latest);
+            replay = load(latest);
         } catch (ProtocolException e) {
             // Other programs store other formats, and Levee's first summary is empty.
-            return isContainer(latest) || lastGood(latest) != null
+            return !damagedObjects.isEmpty() || isContainer(latest) || lastGood(latest) != null
                     ? "its latest summary cannot be loaded: " + e.getMessage()
                     : null;
         }
@@ -60,33 +71,48 @@ public final class Repair {
     }
 
     /**
-     * Repairs the document if it is damaged, and reports the result.
+     * Repairs the document if it is damaged, checks it again, and reports the result.
      *
      * @return whether it was changed
      */
-    public boolean run(Report report) throws StoreException {
-        if (store.header(document) == null) {
-            report.failed("There is no service document " + document);
-            return false;
-        }
-        if (damage() == null) {
-            report.say(document + " needs no repair");
-            return false;
-        }
-        if (store instanceof FencedStore fenced) {
-            // A service that has the document open loses it. If it loads it again meanwhile, the write below fails.
-            var unused = fenced.claim(document);
-        }
+    public boolean run(Report report) {
         try {
-            rebuild(report);
-            return true;
+            if (store.header(document) == null) {
+                report.failed("There is no service document " + document);
+            } else {
+                repair(report);
+            }
         } catch (ProtocolException e) {
             report.failed(document + " cannot be repaired: " + e.getMessage() + ". Import it from a backup");
-            return false;
+        } catch (StoreException e) {
+            report.failed(document + " was not repaired: " + e.getMessage());
+        }
+        return changed;
+    }
+
+    private void repair(Report report) throws StoreException, ProtocolException {
+        damagedObjects.addAll(new DocumentReader(store, document).damagedObjects());
+        String result = document + " needs no repair";
+        String damage = damage();
+        // A client can add another invalid operation meanwhile.
+        for (int round = 0; damage != null && round < ROUNDS; round++) {
+            result = rebuild(report);
+            damage = damage();
+        }
+        if (damage != null) {
+            throw new ProtocolException(damage);
+        }
+        deleteUnusedDamagedObjects();
+        if (damagedObjects.isEmpty()) {
+            report.say(result);
+        } else {
+            report.failed(document + " opens, but its attachments or earlier versions have damaged objects: "
+                    + String.join(", ", damagedObjects) + ". Import it from a backup");
         }
     }
 
-    private void rebuild(Report report) throws StoreException, ProtocolException {
+    /* Returns a description of the result. */
+    private String rebuild(Report report) throws StoreException, ProtocolException {
         String good = lastGood(store.ref(document, document.documentId()));
         if (good == null) {
             throw new ProtocolException("none of its summaries can be loaded");
@@ -94,14 +120,13 @@ public final class Repair {
         Map<Replay.Position, Replay.Fault> omitted = new LinkedHashMap<>();
         while (true) {
             // An operation that fails may have changed its structure halfway, so the replay starts again.
-            Replay replay = new Replay(store, document, good);
+            Replay replay = load(good);
             Replay.Fault fault = replay.run(omitted.keySet());
             if (fault == null) {
                 write(replay, good);
                 omitted.values().forEach(each -> report.say("Left out of " + document + ": " + describe(each)));
-                report.say("Repaired " + document + " from its summary at operation " + replay.start()
-                        + ", up to operation " + replay.end());
-                return;
+                return "Repaired " + document + " from its summary at operation " + replay.start()
+                        + ", up to operation " + replay.end();
             }
             if (omitted.put(fault.position(), fault) != null) {
                 throw new ProtocolException(describe(fault));
@@ -111,31 +136,104 @@ public final class Repair {
 
     private void write(Replay replay, String parent) throws StoreException, ProtocolException {
         StagedObjects objects = new StagedObjects(store, document);
+        GitCommit commit;
         try {
-            GitCommit commit = new GitCommit(new SummaryStore(objects).write(replay.summarize(), parent),
-                    List.of(parent), "Thalweg", "thalweg@localhost", Math.floor(System.currentTimeMillis() / 1000.0),
+            commit = new GitCommit(new SummaryStore(objects).write(replay.summarize(), parent), List.of(parent),
+                    "Thalweg", "thalweg@localhost", Math.floor(System.currentTimeMillis() / 1000.0),
                     "Repair @" + replay.end() + "\n");
-            objects.put(commit);
-            store.write(List.of(new StoreWrite.Put(document, objects.objects()),
-                    new StoreWrite.Append(document, List.of(), null, commit.id())));
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + parent + " of " + document, e);
         }
+        objects.put(commit);
+        // A store keeps an object that it has, even if that is damaged.
+        delete(objects.objects().stream().map(GitObject::id).filter(damagedObjects::contains).toList());
+        for (int attempt = 1;; attempt++) {
+            if (store instanceof FencedStore fenced) {
+                // A service that has the document open loses it, but takes it back as soon as a user types.
+                var unused = fenced.claim(document);
+            }
+            try {
+                store.write(List.of(new StoreWrite.Put(document, objects.objects()),
+                        new StoreWrite.Append(document, List.of(), null, commit.id())));
+                changed = true;
+                return;
+            } catch (StoreException e) {
+                if (attempt == WRITE_ATTEMPTS || !(store instanceof FencedStore)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /* Those of the summaries that were left out would make every later backup fail. */
+    private void deleteUnusedDamagedObjects() throws StoreException, ProtocolException {
+        if (damagedObjects.isEmpty()) {
+            return;
+        }
+        Set<String> used = new HashSet<>();
+        String id = store.ref(document, document.documentId());
+        while (id != null && used.add(id) && intact(id) instanceof GitCommit commit) {
+            addParts(commit.tree(), used);
+            id = commit.parents().isEmpty() ? null : commit.parents().get(0);
+        }
+        String versions = store.ref(document, NamedVersions.REF);
+        if (versions != null) {
+            addParts(versions, used);
+        }
+        ObjectSet attachments = new ObjectSet(store, document);
+        attachments.addAttachmentsAfter(-1);
+        used.addAll(attachments.ids());
+        delete(damagedObjects.stream().filter(each -> !used.contains(each)).toList());
+    }
+
+    private void delete(List<String> ids) throws StoreException {
+        if (ids.isEmpty()) {
+            return;
+        }
+        if (!store.deleteObjects(document, ids, Set.copyOf(store.commits(document)))) {
+            throw new StoreException("a summary was stored meanwhile. Repeat the command");
+        }
+        ids.forEach(damagedObjects::remove);
+        changed = true;
+    }
+
+    /* Adds a commit or a tree, and what can be found below it. */
+    private void addParts(String id, Set<String> ids) throws StoreException {
+        GitObject object = ids.add(id) ? intact(id) : null;
+        if (object instanceof GitCommit commit) {
+            addParts(commit.tree(), ids);
+        } else if (object instanceof GitTree tree) {
+            for (GitTree.Entry entry : tree.entries()) {
+                if (entry.folder()) {
+                    addParts(entry.id(), ids);
+                } else {
+                    ids.add(entry.id());
+                }
+            }
+        }
+    }
+
+    private @Nullable GitObject intact(String id) throws StoreException {
+        return damagedObjects.contains(id) ? null : store.object(document, id);
     }
 
     /* Returns a commit or the first of its ancestors that can be loaded, or null. */
     private @Nullable String lastGood(@Nullable String latest) throws StoreException {
         Set<String> seen = new HashSet<>();
         String id = latest;
-        while (id != null && seen.add(id) && store.object(document, id) instanceof GitCommit commit) {
+        while (id != null && seen.add(id) && intact(id) instanceof GitCommit commit) {
             try {
-                var unused = new Replay(store, document, id);
+                var unused = load(id);
                 return id;
             } catch (ProtocolException e) {
                 id = commit.parents().isEmpty() ? null : commit.parents().get(0);
             }
         }
         return null;
+    }
+
+    private Replay load(String commit) throws StoreException, ProtocolException {
+        return new Replay(store, document, commit, damagedObjects);
     }
 
     private boolean isContainer(String id) throws StoreException {

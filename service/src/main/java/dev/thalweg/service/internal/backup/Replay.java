@@ -19,6 +19,7 @@ import dev.thalweg.storage.ProtocolTracker;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -48,14 +49,20 @@ final class Replay {
     /**
      * Loads a summary.
      *
+     * @param damaged the ids of the objects that do not match their checksums
      * @throws ProtocolException if it is damaged
      */
-    Replay(DocumentStore store, DocumentKey document, String commit) throws StoreException, ProtocolException {
+    Replay(DocumentStore store, DocumentKey document, String commit, Set<String> damaged)
+            throws StoreException, ProtocolException {
         this.store = store;
         this.document = document;
         try {
             SummaryStore objects = new SummaryStore(new StagedObjects(store, document));
-            tree = objects.readWithoutAttachments(objects.commit(commit).tree());
+            String root = objects.commit(commit).tree();
+            tree = objects.readWithoutAttachments(root);
+            if (!damaged.isEmpty()) {
+                requireIntact(objects.list(root, true), damaged);
+            }
         } catch (StagedObjects.ReadFailure e) {
             // Other failures, such as a lost connection, say nothing about the summary.
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -78,6 +85,15 @@ final class Replay {
                 stopped = new Position(channel.sequenceNumber(), index);
             }
         });
+    }
+
+    /* A damaged part can still be readable, with the wrong content. */
+    private static void requireIntact(List<SummaryStore.Listed> parts, Set<String> damaged) throws ProtocolException {
+        for (SummaryStore.Listed part : parts) {
+            if (damaged.contains(part.id()) && !SummaryNode.Attachment.standsAt(part.path())) {
+                throw new ProtocolException("the object " + part.id() + " does not match its checksum");
+            }
+        }
     }
 
     /** Returns the sequence number of the summary. */
