@@ -36,7 +36,7 @@ function bind(next) {
 
 bind(container);
 const status = statusStore(container);
-const show = () => (document.getElementById("status").textContent = status.get().dirty ? "saving" : status.get().connectionState);
+const show = () => (document.getElementById("status").textContent = status.get().unsaved ? "saving" : status.get().connectionState);
 status.subscribe(show);
 show();
 Object.assign(window, { bind, bindForm, bindInput, container, openDraft: () => client.draft(id, schema) });

@@ -37,7 +37,7 @@ function Order() {
                 <ul>{useValue(order.lines).map((line) => <Row key={line.id} container={container} lines={order.lines} line={line} />)}</ul>
                 <button type="button" disabled={status.readOnly} onClick={() => order.lines.push(newLine())}>Add</button>
             </form>
-            <p id="status">{status.dirty ? "saving" : status.connectionState}</p>
+            <p id="status">{status.unsaved ? "saving" : status.connectionState}</p>
         </>
     );
 }

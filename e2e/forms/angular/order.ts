@@ -41,7 +41,7 @@ export class LineRow {
                 <button type="button" [disabled]="status()?.readOnly" (click)="order.lines.push(newLine())">Add</button>
             </form>
         }
-        <p id="status">{{ status()?.dirty ? "saving" : status()?.connectionState }}</p>`,
+        <p id="status">{{ status()?.unsaved ? "saving" : status()?.connectionState }}</p>`,
 })
 export default class OrderForm {
     readonly container = injectDocument(id, schema).document;

@@ -33,5 +33,5 @@ watchEffect(() => Object.assign(window, { container: container.value, order: ord
         </ul>
         <button type="button" :disabled="status.readOnly" @click="order.lines.push(newLine())">Add</button>
     </form>
-    <p id="status">{{ status?.dirty ? "saving" : status?.connectionState }}</p>
+    <p id="status">{{ status?.unsaved ? "saving" : status?.connectionState }}</p>
 </template>

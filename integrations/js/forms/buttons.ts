@@ -1,8 +1,10 @@
 // Buttons that store their value in a field, such as the next status of a workflow.
 
 import type { Form } from "./form.js";
-import { setEnabled } from "./marks.js";
+import { setAttribute, setEnabled } from "./marks.js";
+import { BLOCKED } from "./problems.js";
 import type { Slot } from "./sources.js";
+import { isDraft } from "./unsaved.js";
 
 const nameOf = (button: Element) => button.getAttribute("data-set")!;
 
@@ -14,35 +16,82 @@ function valueOf({ value }: HTMLButtonElement, slot: Slot): unknown {
 
 /** The buttons of a form that have `data-set`. */
 export class Buttons {
-    readonly #closed = new AbortController();
+    readonly #listener = (event: Event) => this.#click(event);
     #buttons: HTMLButtonElement[] = [];
+    /* The latest click for each field, while it waits for the service. */
+    readonly #waiting = new Map<string, () => void>();
 
-    constructor(private readonly form: Form) {
-        form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
-    }
+    constructor(private readonly form: Form) {}
 
     find(): void {
+        this.#buttons.forEach((button) => button.removeEventListener("click", this.#listener));
         this.#buttons = this.form.own("button[data-set]");
+        this.#buttons.forEach((button) => button.addEventListener("click", this.#listener));
     }
 
     refresh(): void {
         this.#buttons.forEach((button) => setEnabled(button, this.form.allows(nameOf(button))));
     }
 
-    #click(event: MouseEvent): void {
+    #click(event: Event): void {
         const { form } = this;
-        const button = this.#buttons.find((each) => each.contains(event.target as Node));
-        if (!button) {
-            return;
-        }
+        const button = event.currentTarget as HTMLButtonElement;
         event.preventDefault();
-        form.commit();
+        this.#waiting.get(nameOf(button))?.();
+        form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.commit());
         // An outdated rejection must not count as an invalid control.
         form.page.wrote(undefined);
-        const controls = form.root.querySelectorAll<HTMLInputElement>("input, textarea, select");
-        if (!button.formNoValidate && !Array.from(controls).every((control) => control.reportValidity())) {
+        const controls = [...form.root.querySelectorAll<HTMLInputElement>("input, textarea, select"), ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]")];
+        if (button.formNoValidate) {
+            this.#set(button);
+        } else if (controls.every((control) => control.reportValidity()) && this.#isComplete()) {
+            // A draft is accepted or rejected as a whole.
+            return form.container.dirty && !isDraft(form.container) ? void this.#setWhenAccepted(button) : this.#set(button);
+        }
+    }
+
+    /* Single fields inside the form count, too. A value that the user may not edit any more cannot be completed. */
+    #isComplete(): boolean {
+        const { form } = this;
+        const fields = form.page.unsaved.typedIn(form.root).filter((field) => field.problem !== BLOCKED);
+        fields.forEach((field) => field.ready && field.commit());
+        return fields.every((field) => !field.typed);
+    }
+
+    /* The value is a separate edit, which the service would accept even after it has rejected an earlier one. */
+    async #setWhenAccepted(button: HTMLButtonElement): Promise<void> {
+        const { container, page, root } = this.form;
+        const click = { name: nameOf(button), text: button.textContent.trim() || button.value };
+        const ended = new AbortController();
+        const stop = page.unsaved.wait(click);
+        const end = () => {
+            ended.abort();
+            this.#waiting.delete(click.name);
+            setAttribute(button, "aria-busy", "");
+            stop();
+        };
+        this.#waiting.set(click.name, end);
+        setAttribute(button, "aria-busy", "true");
+        const { rejections } = page;
+        let failed = false;
+        while (container.dirty && !failed && page.rejections === rejections) {
+            const { corrections } = page;
+            // The rejection of a value that the user has corrected since is no obstacle.
+            failed = await container.synced(ended).then(() => false, () => page.corrections === corrections);
+        }
+        if (ended.signal.aborted) {
             return;
         }
+        if (!failed && page.rejections === rejections && page.unsaved.typedIn(root).every((field) => field.problem === BLOCKED)) {
+            this.#set(button);
+        } else if (page.rejections === rejections) {
+            page.unsaved.giveBack(click);
+        }
+        end();
+    }
+
+    #set(button: HTMLButtonElement): void {
+        const { form } = this;
         const name = nameOf(button);
         const problem = form.attempt(name, () => {
             const slot = form.source.slot(name);
@@ -57,7 +106,9 @@ export class Buttons {
     }
 
     close(): void {
-        this.#closed.abort();
-        this.#buttons.forEach((button) => setEnabled(button, true));
+        for (const button of this.#buttons) {
+            button.removeEventListener("click", this.#listener);
+            setEnabled(button, true);
+        }
     }
 }

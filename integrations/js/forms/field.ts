@@ -1,296 +1,361 @@
 import { isObject, sameJson } from "../internal/json.js";
-import type { Handle, RejectedEdit } from "../thalweg.js";
-import type { SharedString } from "../thalweg-string.js";
-import type { Form } from "./form.js";
-import { Note, setAttribute, setEnabled } from "./marks.js";
+import type { RejectedEdit } from "../thalweg.js";
+import { isActive, refocus, Visit } from "./focus.js";
+import type { Kept } from "./kept.js";
 import type { Problem } from "./options.js";
+import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
+import type { Scope } from "./scope.js";
 import { isNode, type Slot } from "./sources.js";
-import { isTextControl, TextControl } from "./text.js";
-import { choiceValues, isChoice, isDate, parse, show, write, type Control } from "./values.js";
+import { write, type Parsed } from "./values.js";
 
-/*
- * What users were typing in fields that have just been unbound, by document and field. A framework binds a form again when its
- * container is replaced or an effect runs twice, and that must neither lose nor send an unfinished value.
- */
-const interrupted = new Map<string, { readonly text: string; readonly problem: Problem | undefined; readonly focused: boolean }>();
+/** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
+export const snapshot = (value: unknown): unknown =>
+    (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
 
-/* An array node is mutable, and other nodes can be large. */
-const snapshot = (value: unknown) => (Array.isArray(value) ? value.map(String) : isNode(value) ? undefined : value);
+/** Whether an encoded operation has a value or a member name anywhere in it. */
+function mentions(json: unknown, value: unknown): boolean {
+    return sameJson(json, value) || typeof json === "object" && json !== null
+        && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
+}
 
-/** The controls of a form that have one name. */
-export class Field {
-    readonly #closed = new AbortController();
-    readonly #error: Note;
-    readonly #editors: Note;
-    /* The control whose value the user has changed, and the document lacks. Nothing overwrites it. */
-    #typing: Control | undefined;
-    /* Whether that value was refused, so that leaving the control need not try again. */
+/** What a user was typing into a field whose binding has ended. */
+export interface Interrupted extends Kept {
+    readonly problem?: Problem | undefined;
+    /** The control, if the user was in it. */
+    readonly element?: HTMLElement | undefined;
+}
+
+/** One field of a node or a map, and the value that the user has entered for it. Subclasses connect it to controls. */
+export abstract class Field {
+    /* Whether the user has entered a value that the document lacks. Nothing overwrites it. */
+    #typed = false;
+    /* Whether that value was refused, so that it is not written without a request. */
     #refused = false;
-    /* Whether the keyboard has caused the next `change` of a date. */
-    #byKey = false;
     #problem: Problem | undefined;
+    #enabled = true;
     #stored: unknown;
-    /* The text of the controls when they last showed the stored value. */
-    #shown = "";
-    /*
-     * The choices that there were then. A click checks a control before `change` reports that, and a framework can render in
-     * between. So choices are shown again only if they or the value differ.
-     */
-    #choices: string | undefined;
-    #written: { readonly control: Control; readonly text: string; readonly value: unknown } | undefined;
-    #text: TextControl | undefined;
+    /* The latest edit. It has no text if the value was chosen. */
+    #written: { readonly text: string | undefined; readonly value: unknown } | undefined;
+    /* The values of earlier edits on which the service has not decided yet. */
+    #corrected: unknown[] = [];
+    #visit: Visit | undefined;
+    /** The control in which the user was last. */
+    element: HTMLElement | undefined;
 
-    constructor(readonly form: Form, readonly name: string, readonly controls: readonly Control[]) {
-        // Inside a label, a note would become part of the control's name.
-        const insert = (note: Element) => (controls.at(-1)!.closest("label") ?? controls.at(-1)!).after(note);
-        this.#error = new Note("error", controls, () => form.noteFor("error", name), insert);
-        this.#editors = new Note("editor", controls, () => form.noteFor("editor", name), insert);
-        controls.forEach((control) => this.#listen(control));
-        this.#resume();
-        this.refresh();
-        form.page.add(this);
+    constructor(readonly scope: Scope, readonly name: string) {}
+
+    /** The typed value. */
+    protected abstract get text(): string;
+    protected abstract set text(text: string);
+
+    /** Returns the typed value in the type of the field; undefined if it is what the control showed before. */
+    protected abstract parse(slot: Slot): Parsed | undefined;
+
+    /** Prepares the controls for a stored value, and returns whether they can edit it. */
+    protected abstract accepts(slot: Slot | undefined): boolean;
+
+    /** @param changed whether the value differs from that of the last call */
+    protected abstract showStored(slot: Slot, changed: boolean): void;
+
+    protected abstract showState(enabled: boolean, error: string): void;
+
+    /** Shows the other users who are in this field. */
+    abstract setEditors(names: readonly string[]): void;
+
+    /** The id of the string, if the user types directly into one. */
+    protected get string(): string | undefined {
+        return undefined;
     }
 
-    #listen(control: Control): void {
-        const on = <E extends keyof HTMLElementEventMap>(event: E, listener: (event: HTMLElementEventMap[E]) => unknown) =>
-            (control as HTMLElement).addEventListener(event, listener, { signal: this.#closed.signal });
-        const typed = () => {
-            if (!this.#text && !isChoice(control)) {
-                [this.#typing, this.#refused] = [control, false];
-                this.#setProblem(undefined);
-            }
-        };
-        on("input", typed);
-        on("change", () => {
-            // Scripts and autofill may send no `input` before.
-            if (isChoice(control) || !this.#text && !this.#typing && control.value !== this.#shown) {
-                this.#typing = control;
-            }
-            // The year 2030 would otherwise be sent as 0002, 0020 and 0203 first.
-            return this.#byKey || this.#refused || this.commit();
-        });
-        on("pointerdown", () => (this.#byKey = false));
-        on("keydown", ({ key, isComposing }) => {
-            if (key === "Enter" && control.type !== "textarea" && !isComposing) {
-                this.commit();
-            } else if (key === "Escape" && !isComposing) {
-                this.discard();
-            } else if (isDate(control) && /^(\d|Backspace|Delete|ArrowUp|ArrowDown)$/.test(key)) {
-                // An incomplete date causes no `input`.
-                this.#byKey = true;
-                typed();
-            }
-        });
-        on("focusin", () => this.form.page.focus(this, true));
-        on("focusout", () => {
-            this.form.page.focus(this, false);
-            if (this.#text) {
-                this.clearRejection();
-            }
-            return this.#refused || this.commit();
-        });
+    /** Returns the control that gets the focus which another binding of the field had. */
+    protected successorOf(element: HTMLElement): HTMLElement {
+        return element;
+    }
+
+    get typed(): boolean {
+        return this.#typed;
     }
 
     get focused(): boolean {
-        return this.controls.some((control) => control.matches(":focus"));
+        return this.#visit !== undefined;
+    }
+
+    /** Why the value is not in the document. */
+    get problem(): Problem | undefined {
+        return this.#typed && !this.#enabled ? BLOCKED : this.#problem;
     }
 
     /** Identifies the field in all clients of the document. */
     key(): string {
-        const { source } = this.form;
-        return this.#text?.text.id ?? [source.structure, ...source.path(true), this.name].join("/");
+        const { source } = this.scope;
+        return this.string ?? [source.structure, ...source.path(true), this.name].join("/");
     }
 
     /** Returns the names by which a rejection can refer to the field. */
     paths(): string[] {
-        const { source, part } = this.form;
+        const { source, part } = this.scope;
         const path = [...source.path(false), this.name].join(".");
-        return part === undefined ? [path] : this.#text?.text === source.value as unknown ? [path, part] : [path, `${part}.${path}`];
+        return part === undefined ? [path] : this.string === source.structure ? [path, part] : [path, `${part}.${path}`];
     }
 
-    #slot(): Slot | undefined {
-        return this.form.source.slot(this.name);
+    protected slot(): Slot | undefined {
+        return this.scope.source.slot(this.name);
     }
 
-    /** Returns the string that a value is or refers to; null if it is a handle of something else, or of nothing yet. */
-    #stringOf(value: unknown): SharedString | null | undefined {
-        if (!isObject(value) || isNode(value)) {
+    /** Call it when a control of the field has the focus. Returns the visit if it is a new one. */
+    protected enter(element: HTMLElement): Visit | undefined {
+        if (this.#visit?.element === element) {
             return undefined;
         }
-        if (value.type !== "__fluid_handle__") {
-            return typeof value.collaborative === "function" ? value as unknown as SharedString : undefined;
+        this.#visit?.end();
+        this.element = element;
+        this.#visit = new Visit(element, () => {
+            this.#visit = undefined;
+            this.scope.page.focus(this, false);
+            this.leave();
+        });
+        this.scope.page.focus(this, true);
+        return this.#visit;
+    }
+
+    /** Call it when the user has finished a value without asking for it to be written. */
+    protected leave(): void {
+        if (!this.#refused || this.#problem === UNFINISHED) {
+            this.commit();
         }
-        try {
-            const found = this.form.container.resolve(value as unknown as Handle);
-            return found.kind === "structure" && "collaborative" in found.object ? found.object as unknown as SharedString : null;
-        } catch {
-            // Any client can store an invalid handle.
-            return null;
+    }
+
+    protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
+        if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
+            this.commit();
+        } else if (key === "Escape" && !isComposing) {
+            this.discard();
         }
+    }
+
+    /** Call it when the user has changed the typed value. */
+    protected type(): void {
+        this.#set(true, undefined);
+    }
+
+    /** Keeps the typed value without writing it, until the user has seen to it. */
+    protected hold(): void {
+        this.#set(true, UNFINISHED, true);
+    }
+
+    #set(typed: boolean, problem: Problem | undefined, refused = false): void {
+        [this.#typed, this.#problem, this.#refused] = [typed, problem, refused];
+        this.#show();
+    }
+
+    #show(): void {
+        const { problem, scope } = this;
+        this.showState(this.#enabled, problem ? scope.describe(problem) : "");
+        scope.page.unsaved.track(this);
     }
 
     /** Shows the stored value, unless the user is typing, and whether it may be edited. */
     refresh(): void {
-        const slot = this.#slot();
-        const value = slot?.get();
-        const text = this.#stringOf(value);
-        const control = this.controls[0]!;
-        if (this.#text?.text !== (text ?? undefined)) {
-            this.#text?.close();
-            this.#text = text && isTextControl(control)
-                ? new TextControl(control as HTMLInputElement, text, (edit) => this.#edit(control, edit)) : undefined;
-            this.#typing = undefined;
+        const slot = this.slot();
+        const wasEnabled = this.#enabled;
+        this.#enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
+        const value = snapshot(slot?.get());
+        const changed = !sameJson(value, this.#stored);
+        this.#stored = value;
+        const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
+        if (changed && this.#refused && (this.#isStored() || !waits && !this.focused)) {
+            [this.#typed, this.#problem, this.#refused] = [false, undefined, false];
         }
-        // A control must not replace a handle or a node by its text.
-        const fits = this.#text !== undefined || text === undefined && slot?.type !== "handle" && !(isNode(value) && !Array.isArray(value));
-        const enabled = fits && slot !== undefined && !slot.fixed && this.form.allows(this.name);
-        this.controls.forEach((each) => each.type === "output" || setEnabled(each, enabled));
-        const changed = !sameJson(snapshot(value), this.#stored);
-        this.#stored = snapshot(value);
-        if (changed && this.#refused && !this.focused) {
-            this.discard();
-        } else if (slot && !this.#text && !this.#typing && (changed || !isChoice(control) || this.#choices !== choiceValues(this.controls))) {
-            show(this.controls, slot);
-            [this.#shown, this.#choices] = [control.value, choiceValues(this.controls)];
+        if (slot && !this.#typed) {
+            this.showStored(slot, changed);
+        }
+        const unblocked = this.#enabled && !wasEnabled;
+        if (unblocked && (!this.#refused || this.#problem === BLOCKED)) {
+            [this.#problem, this.#refused] = [undefined, false];
+        }
+        this.#show();
+        if (unblocked && this.#typed && !this.#refused) {
+            this.#continueIn(this.element);
         }
     }
 
-    /** Writes what the user has entered, or shows why that is impossible. */
+    /* Lets the user go on typing. If they are elsewhere by now, only they can tell whether the value is complete. */
+    #continueIn(element: HTMLElement | undefined): void {
+        const focus = () => refocus(element) && (this.enter(element!), true);
+        if (!focus()) {
+            // A framework has yet to enable the control.
+            setTimeout(() => !this.#typed || this.#refused || !this.#enabled || focus() || this.hold());
+        }
+    }
+
+    /** Returns the typed value if it is valid. */
+    entered(): { readonly value: unknown } | undefined {
+        const slot = this.slot();
+        const parsed = this.#typed && slot ? this.parse(slot) ?? { value: slot.get() } : undefined;
+        return parsed && "value" in parsed ? parsed : undefined;
+    }
+
+    #isStored(): boolean {
+        const entered = this.entered();
+        return entered !== undefined && sameJson(snapshot(entered.value), snapshot(this.slot()?.get()));
+    }
+
+    /** Whether the typed value needs nothing more from the user to be written. */
+    get ready(): boolean {
+        return this.#enabled && !this.#refused && this.entered() !== undefined;
+    }
+
+    /** Writes what the user has typed, or shows why that is impossible. */
     commit(): void {
-        const [control, slot] = [this.#typing, this.#slot()];
-        this.#byKey = false;
-        if (!control || !slot) {
-            return;
+        const slot = this.slot();
+        if (this.#typed && slot) {
+            // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
+            const parsed = this.parse(slot);
+            if (this.#enabled || !parsed) {
+                const problem = parsed && this.#write(slot, parsed, this.text);
+                this.#set(problem !== undefined, problem, problem !== undefined);
+                this.refresh();
+            }
         }
-        this.#setProblem(undefined);
-        // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
-        const unchanged = !isChoice(control) && control.value === this.#shown && !control.validity.badInput;
-        const parsed = unchanged ? { value: slot.get() } : parse(this.controls, control, slot);
-        if ("problem" in parsed) {
-            this.#setProblem(parsed.problem);
-        }
-        const done = "value" in parsed && (unchanged || sameJson(snapshot(parsed.value), snapshot(slot.get()))
-            || this.#edit(control, () => write(slot, parsed.value)));
-        this.#refused = !done && !isChoice(control);
-        [this.#typing, this.#choices] = [this.#refused ? control : undefined, undefined];
-        this.refresh();
     }
 
-    /** Runs an edit, and returns whether it has succeeded. */
-    #edit(control: Control, edit: () => void): boolean {
-        const text = control.value;
-        const problem = this.form.attempt(this.name, edit);
+    /** Writes a value that the user has chosen. If that fails, the controls show the stored one again. */
+    protected choose(parse: (slot: Slot) => Parsed): void {
+        const slot = this.slot();
+        if (slot) {
+            const problem = this.#write(slot, parse(slot), undefined);
+            // The choice stays until the user has filled in the rest of its object.
+            this.#set(problem === INCOMPLETE, problem, problem === INCOMPLETE);
+            this.refresh();
+        }
+    }
+
+    #write(slot: Slot, parsed: Parsed, text: string | undefined): Problem | undefined {
+        if ("problem" in parsed) {
+            return parsed.problem;
+        }
+        return sameJson(snapshot(parsed.value), snapshot(slot.get())) ? undefined : this.edit(() => this.#store(slot, parsed.value), text);
+    }
+
+    #store(slot: Slot, value: unknown): void {
+        const { container, page, source } = this.scope;
+        const edit = () => write(slot, value, (name) => page.unsaved.entered(source.value, name));
+        // A list takes several edits.
+        return Array.isArray(value) ? container.edit(edit) : edit();
+    }
+
+    /** Runs an edit, and returns why it has failed. */
+    protected edit(edit: () => void, text: string | undefined): Problem | undefined {
+        const problem = this.scope.attempt(this.name, edit);
         if (!problem) {
-            this.#written = { control, text, value: snapshot(this.#slot()?.get()) };
-            this.form.page.wrote(this);
+            if (this.#written && this.string === undefined) {
+                this.#corrected.push(this.#written.value);
+            }
+            this.#written = { text, value: snapshot(this.slot()?.get()) };
+            this.scope.page.wrote(this);
         }
-        // In a string, the next keystroke would remove a rejection before the user has read it.
-        if (problem || !this.#text) {
-            this.#setProblem(problem);
-        }
-        return !problem;
+        return problem;
+    }
+
+    /** Shows a problem that is not about a typed value. */
+    protected complain(problem: Problem): void {
+        this.#set(this.#typed, problem, this.#refused);
     }
 
     /** Drops what the user has typed. */
     discard(): void {
-        [this.#typing, this.#refused, this.#byKey] = [undefined, false, false];
-        this.#setProblem(undefined);
+        this.#set(false, undefined);
         this.refresh();
+    }
+
+    /** Call it when the service has decided on all edits. */
+    settle(): void {
+        [this.#written, this.#corrected] = [undefined, []];
+    }
+
+    #editsIn({ edits }: RejectedEdit): RejectedEdit["edits"] {
+        const structure = this.string ?? this.scope.source.structure;
+        return edits.filter(({ path }) => structure === "" || path.endsWith(`/${structure}`));
     }
 
     /** Returns whether a rejection has taken back the latest edit of this field. */
-    isTakenBack({ edits }: RejectedEdit): boolean {
-        const structure = this.#text?.text.id ?? this.form.source.structure;
-        return this.#written !== undefined && edits.some(({ path }) => structure === "" || path.endsWith(`/${structure}`))
-            && (this.#text !== undefined || !sameJson(this.#written.value, snapshot(this.#slot()?.get())));
+    isTakenBack(rejected: RejectedEdit): boolean {
+        return this.#written !== undefined && this.#editsIn(rejected).length > 0
+            && (this.string !== undefined || !sameJson(this.#written.value, snapshot(this.slot()?.get())));
+    }
+
+    /** Returns whether a rejection is about an earlier value of this field, which the user has replaced since. */
+    hasCorrected(rejected: RejectedEdit): boolean {
+        const key = this.name.split(".").at(-1);
+        const isFor = (operation: unknown, value: unknown) =>
+            mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value));
+        const index = this.#corrected.findIndex((value) => this.#editsIn(rejected).some(({ operation }) => isFor(operation, value)));
+        this.#corrected.splice(0, index + 1);
+        return index >= 0;
     }
 
     /** Shows a rejection. A typed value that was taken back returns to its control, where the user can correct it. */
-    reject({ reason, code }: RejectedEdit, takenBack: boolean): void {
+    reject(problem: Problem, takenBack: boolean): void {
         this.refresh();
-        const written = this.#written;
-        if (takenBack && written && !this.#typing && !this.#text && !isChoice(written.control)) {
-            written.control.value = written.text;
-            [this.#typing, this.#refused] = [written.control, true];
+        const text = takenBack && !this.#typed ? this.#written?.text : undefined;
+        if (text !== undefined) {
+            this.text = text;
         }
-        this.#setProblem({ reason, code });
+        if (takenBack) {
+            this.settle();
+        }
+        this.#set(this.#typed || text !== undefined, problem, this.#refused || text !== undefined);
     }
 
     /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
     clearRejection(): void {
         if (!this.#refused) {
-            this.#setProblem(undefined);
+            this.#set(this.#typed, undefined);
         }
     }
 
-    #setProblem(problem: Problem | undefined): void {
-        if (problem || this.#problem) {
-            const message = problem ? this.form.describe(problem) : "";
-            this.#problem = problem;
-            this.#error.set(message);
-            for (const control of this.controls) {
-                control.setCustomValidity(message);
-                setAttribute(control, "aria-invalid", problem ? "true" : "");
-            }
+    /** Returns the typed value with what is needed to find its field again. */
+    kept(): Kept {
+        const { source } = this.scope;
+        const text = this.text;
+        return source.removed() ? { name: this.name, text } : { name: this.name, text, key: this.key(), context: this.context() };
+    }
+
+    /** Returns a text that differs if the value has changed, or if the key now belongs to another row. */
+    context(): string {
+        return JSON.stringify([snapshot(this.slot()?.get()), this.scope.source.fingerprint()]);
+    }
+
+    /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
+    resume({ text, problem, element }: Interrupted): boolean {
+        if (this.#typed || this.string !== undefined) {
+            return false;
         }
-    }
-
-    /** Shows the other users who are in this field. */
-    setEditors(names: string): void {
-        this.#editors.set(names);
-        this.controls.forEach((control) => setAttribute(control, "data-thalweg-editor", names));
-    }
-
-    #place(): string {
-        return `${this.form.container.id} ${this.key()}`;
-    }
-
-    #resume(): void {
-        const found = interrupted.size > 0 ? interrupted.get(this.#place()) : undefined;
-        const control = this.controls[0]!;
-        if (found && !isChoice(control)) {
-            interrupted.delete(this.#place());
-            if (control.value !== found.text) {
-                control.value = found.text;
-            }
-            // No text equals this one, so the value counts as changed.
-            [this.#typing, this.#refused, this.#shown] = [control, found.problem !== undefined, "\0"];
-            this.#stored = snapshot(this.#slot()?.get());
-            this.#setProblem(found.problem);
-            if (found.focused) {
-                control.focus();
-            }
+        this.text = text;
+        this.#set(true, problem, problem !== undefined);
+        if (problem && this.#isStored()) {
+            this.discard();
+        } else if (element) {
+            this.#continueIn(this.successorOf(element));
         }
-    }
-
-    /* Offers an unfinished value to the next binding of the field, and writes it if there is none. */
-    #interrupt(control: Control, slot: Slot): void {
-        const [place, problem] = [this.#place(), this.#problem];
-        const entry = { text: control.value, problem, focused: this.focused };
-        const refused = this.#refused && problem?.code !== "not-saved";
-        this.#setProblem(undefined);
-        const parsed = parse(this.controls, control, slot);
-        interrupted.set(place, entry);
-        queueMicrotask(() => {
-            if (interrupted.get(place) === entry && interrupted.delete(place) && !refused && "value" in parsed) {
-                const failure = this.form.attempt(this.name, () => write(slot, parsed.value));
-                if (failure) {
-                    this.form.page.report({ ...failure, reason: `"${entry.text}" was not saved: ${failure.reason}` });
-                }
-            }
-        });
+        return true;
     }
 
     close(): void {
-        const slot = this.#slot();
-        if (this.#typing && slot && this.#typing.value !== this.#shown) {
-            this.#interrupt(this.#typing, slot);
+        const { scope } = this;
+        const slot = this.slot();
+        const parsed = this.#typed && slot ? this.parse(slot) : undefined;
+        if (this.#typed && (parsed || !slot)) {
+            const element = this.focused || !this.#enabled || isActive(this.element) ? this.element : undefined;
+            const problem = this.#refused && this.#problem !== BLOCKED ? this.#problem : undefined;
+            const valid = slot && parsed && "value" in parsed && !problem && this.#enabled;
+            scope.page.unsaved.interrupt({ ...this.kept(), problem, element },
+                () => valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value)));
         }
-        this.form.page.remove(this);
-        this.#closed.abort();
-        this.#text?.close();
-        this.#setProblem(undefined);
-        this.setEditors("");
-        this.controls.forEach((control) => setEnabled(control, true));
+        this.#visit?.end();
+        [this.#visit, this.#enabled] = [undefined, true];
+        scope.page.remove(this);
+        this.#set(false, undefined);
+        this.setEditors([]);
     }
 }

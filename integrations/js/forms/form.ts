@@ -1,23 +1,30 @@
 import { all, type Unsubscribe } from "../stores/store.js";
-import type { Container } from "../thalweg.js";
 import { Buttons } from "./buttons.js";
-import { Field } from "./field.js";
+import { ControlField } from "./controls.js";
 import { Note } from "./marks.js";
 import type { FormOptions, Problem } from "./options.js";
-import { pageOf, type Page } from "./page.js";
 import { Rows } from "./rows.js";
+import { Scope } from "./scope.js";
 import { valueSource, type Source } from "./sources.js";
 import type { Control } from "./values.js";
 
-const CONTROLS = ":is(input, textarea, select, output):is([name], [data-name]):not([data-unbound])";
+const NAMED = ":is([name], [data-name]):not([data-unbound])";
+const CONTROLS = `:is(input, textarea, select, output)${NAMED}`;
 const UNBOUND_TYPES = new Set(["hidden", "submit", "reset", "button", "image", "file", "password"]);
+/* The inputs that MUI, Vuetify and Angular Material hide behind their choices. These neither show nor report their values. */
+const HIDDEN_BY_LIBRARIES = "input[aria-hidden=true], .PrivateSwitchBase-input, :is(.v-selection-control, .v-select, .v-autocomplete) input, "
+    + ".mdc-checkbox__native-control, .mdc-radio__native-control";
 /* The elements whose arrival or removal matters. */
-const RELEVANT = `${CONTROLS}, option, [data-rows], [data-add], [data-remove], [data-move], [data-set]`;
+const RELEVANT = `${NAMED}, option, [data-rows], [data-add], [data-remove], [data-move], [data-set]`;
 
 const forms = new WeakMap<Element, Form>();
 
 /** Returns the form that an element belongs to. What is inside a list of rows belongs only to the forms of these rows. */
 function formOf(element: Element | null, self = true): Form | undefined {
+    const owner = self && element?.hasAttribute("form") ? (element as Control).form : null;
+    if (owner && !owner.contains(element) && forms.has(owner)) {
+        return forms.get(owner);
+    }
     for (let at = element; at; at = at.parentElement) {
         if (at.hasAttribute("data-rows") && !(self && at === element)) {
             return undefined;
@@ -29,20 +36,14 @@ function formOf(element: Element | null, self = true): Form | undefined {
     return undefined;
 }
 
-/* A subdirectory has no id, and the initial object of a typed view is that view. */
-function partOf(container: Container, structure: string): string | undefined {
-    return Object.entries(container.initialObjects as Record<string, { id?: string; structure?: { id?: string } }>)
-        .find(([, object]) => (object.structure ?? object).id === structure)?.[0];
-}
+const contains = (nodes: NodeList, selector: string) =>
+    [...nodes].some((node) => node.nodeType === 1 && ((node as Element).matches(selector) || (node as Element).querySelector(selector) !== null));
 
 /** The controls inside one element, and the value that they edit. */
-export class Form {
-    readonly container: Container;
-    readonly part: string | undefined;
-    readonly page: Page;
-    readonly #fields = new Map<string, Field>();
+export class Form extends Scope {
+    readonly #fields = new Map<string, ControlField>();
     readonly #rows = new Map<Element, Rows>();
-    readonly #unknown = new Set<string>();
+    readonly #warned = new Set<string>();
     readonly #problem: Note;
     readonly #buttons: Buttons;
     readonly #unsubscribe: Unsubscribe;
@@ -51,25 +52,26 @@ export class Form {
      * @param options its functions are read anew for each call
      * @param list the rows to which this one belongs
      */
-    constructor(readonly root: HTMLElement, readonly source: Source, readonly options: Omit<FormOptions, "value">, private readonly list?: Rows) {
+    constructor(readonly root: HTMLElement, source: Source, options: Omit<FormOptions, "value">, private readonly list?: Rows) {
+        super(source, options, list?.form);
         if (forms.has(root)) {
             throw Object.assign(new Error("this element is bound already; end that binding first"), { code: "state" });
         }
-        this.container = list?.form.container ?? options.container;
-        this.part = list ? list.form.part : options.part ?? partOf(this.container, source.structure);
-        this.page = pageOf(this.container);
         this.#problem = new Note("error", [], () => this.noteFor("error", ""), (note) => root.append(note));
         this.#buttons = new Buttons(this);
         forms.set(root, this);
         formOf(root.parentElement, false)?.scan();
         const observer = new MutationObserver((records) => records.some((record) => this.#matters(record)) && this.scan());
         observer.observe(root, { subtree: true, childList: true, attributeFilter: ["name", "data-name", "value"] });
+        if (root.matches("form[id]")) {
+            observer.observe(root.getRootNode(), { subtree: true, childList: true });
+        }
         const closed = new AbortController();
         root.addEventListener("submit", (event) => this.#submit(event), { capture: true, signal: closed.signal });
         root.addEventListener("reset", (event) => {
             // The default values of the controls are not those of the document.
             event.preventDefault();
-            this.#visit((form) => form.#fields.forEach((field) => field.discard()));
+            this.discard();
         }, closed);
         this.#unsubscribe = all(source.watch(() => this.refresh()), () => observer.disconnect(), () => closed.abort());
         this.scan();
@@ -82,13 +84,21 @@ export class Form {
     }
 
     #matters({ type, target, addedNodes, removedNodes }: MutationRecord): boolean {
-        const isRelevant = (node: Node) => node.nodeType === 1 && ((node as Element).matches(RELEVANT) || (node as Element).querySelector(RELEVANT) !== null);
-        return formOf(target as Element, false) === this && (type === "attributes" || [...addedNodes, ...removedNodes].some(isRelevant));
+        const has = (selector: string) => contains(addedNodes, selector) || contains(removedNodes, selector);
+        const element = target.nodeType === 1 ? target as Element : null;
+        return formOf(element, false) === this ? type === "attributes" || has(RELEVANT)
+            : !this.root.contains(target) && (has("[form]") || element?.closest("select[form]") != null);
     }
 
-    /** Returns the elements that match a selector, without those of rows and of other forms inside this one. */
+    /**
+     * Returns the elements that match a selector, without those of rows and of other forms inside this one, and with the controls
+     * that have the attribute `form`.
+     */
     own<E extends Element>(selector: string): E[] {
-        return Array.from(this.root.querySelectorAll<E>(selector)).filter((element) => formOf(element) === this);
+        const { root } = this;
+        const outside = root.matches("form[id]") ? Array.from((root.getRootNode() as ParentNode).querySelectorAll<E>("[form]")) : [];
+        return [...root.querySelectorAll<E>(selector), ...outside.filter((element) => !root.contains(element) && element.matches(selector))]
+            .filter((element) => formOf(element) === this);
     }
 
     /** Binds the controls and rows that the element has now. */
@@ -102,7 +112,15 @@ export class Form {
             if (this.source.slot(name)) {
                 named.set(name, [...named.get(name) ?? [], control]);
             } else {
-                this.#warn(name, control);
+                this.#warn(name, control, () => "the node has no such field");
+            }
+        }
+        for (const element of this.own(NAMED)) {
+            if (element.localName.includes("-") || element.matches(HIDDEN_BY_LIBRARIES)) {
+                // Other custom elements, such as icons, have names as well.
+                const isControl = () => element.localName === "input" || "formAssociated" in element.constructor || element.matches("[role=combobox], [role=radiogroup]");
+                this.#warn(element.getAttribute("data-name") ?? element.getAttribute("name")!, element,
+                    () => isControl() && "it belongs to a component library. Bind it with useField");
             }
         }
         for (const [name, field] of this.#fields) {
@@ -112,7 +130,7 @@ export class Form {
                 field.close();
             }
         }
-        named.forEach((controls, name) => this.#fields.has(name) || this.#fields.set(name, new Field(this, name, controls)));
+        named.forEach((controls, name) => this.#fields.has(name) || this.#fields.set(name, new ControlField(this, name, controls)));
 
         const lists = this.own<HTMLElement>("[data-rows]").filter((list) => list.querySelector(":scope > template"));
         for (const [list, rows] of this.#rows) {
@@ -128,14 +146,20 @@ export class Form {
         this.refresh();
     }
 
-    /* A misspelled name would lose what users enter. The control may still get a form of its own in this turn. */
-    #warn(name: string, control: Control): void {
-        setTimeout(() => {
-            if (formOf(control) === this && !this.#unknown.has(name)) {
-                this.#unknown.add(name);
-                console.warn(`Thalweg does not save the control "${name}", because the node has no such field. If that is intended, add data-unbound.`);
+    /* What users enter there would be lost. The control may still get a form of its own in this turn, or its class. */
+    #warn(name: string, control: Element, reason: () => string | false): void {
+        const warn = () => setTimeout(() => {
+            if (formOf(control) === this && !this.#warned.has(name) && reason()) {
+                this.#warned.add(name);
+                console.warn(`Thalweg does not save the control "${name}", because ${reason()}. If that is intended, add data-unbound.`);
             }
         });
+        if (!this.#warned.has(name)) {
+            warn();
+            if (control.localName.includes("-")) {
+                control.ownerDocument.defaultView?.customElements.whenDefined(control.localName).then(warn, () => {});
+            }
+        }
     }
 
     #visit(visitor: (form: Form) => void): void {
@@ -143,13 +167,20 @@ export class Form {
         this.#rows.forEach((rows) => rows.forms().forEach((form) => form.#visit(visitor)));
     }
 
-    /** Writes what the user has typed, also in rows. */
-    commit(): void {
-        this.#visit((form) => form.#fields.forEach((field) => field.commit()));
+    /** Returns the fields with a value that the document lacks, also in rows. */
+    typed(): ControlField[] {
+        const typed: ControlField[] = [];
+        this.#visit((form) => form.#fields.forEach((field) => field.typed && typed.push(field)));
+        return typed;
+    }
+
+    /** Drops what the user has typed, also in rows. */
+    discard(): void {
+        this.#visit((form) => form.#fields.forEach((field) => field.discard()));
     }
 
     #submit(event: SubmitEvent): void {
-        this.commit();
+        this.typed().forEach((field) => field.commit());
         // The Enter key would load the page again.
         const { root } = this;
         if (event.target === root && !root.hasAttribute("action") && !root.hasAttribute("method") && !event.submitter?.matches("[formaction], [formmethod]")) {
@@ -158,7 +189,7 @@ export class Form {
     }
 
     /** Shows the present values and rights, except inside rows. */
-    refresh(): void {
+    override refresh(): void {
         this.#fields.forEach((field) => field.refresh());
         this.#rows.forEach((rows) => rows.refresh());
         this.list?.refreshButtons(this);
@@ -169,32 +200,19 @@ export class Form {
         this.#visit((form) => form.refresh());
     }
 
-    allows(name: string): boolean {
-        const { container, part, list } = this;
-        return (list ? list.form.allows(list.name) : !container.disposed && !container.readOnly && (part === undefined || container.canEdit(part)))
-            && this.options.editable?.(name, this.source.value) !== false;
-    }
-
-    /** Runs an edit of a field or a list, and returns why it has failed. */
-    attempt(name: string, edit: () => void): Problem | undefined {
-        if (!this.allows(name)) {
-            return { code: "not-saved", reason: "This cannot be edited at present." };
-        }
-        try {
-            edit();
-            return undefined;
-        } catch (error) {
-            return { code: "not-saved", reason: error instanceof Error ? error.message : String(error) };
-        }
-    }
-
-    describe(problem: Problem): string {
-        return this.options.describe?.(problem) || problem.reason;
+    protected override writable(): boolean {
+        return this.list ? this.list.form.allows(this.list.name) : super.writable();
     }
 
     /** Returns the page's own element for a note about a control, or with an empty name about the form. */
     noteFor(kind: "error" | "editor", name: string): Element | undefined {
         return this.own(`[data-${kind}-for]`).find((element) => element.getAttribute(`data-${kind}-for`) === name);
+    }
+
+    /** Adds an element where the errors of the whole form appear. */
+    place(note: Element): void {
+        const errors = this.noteFor("error", "");
+        return errors ? errors.before(note) : this.root.append(note);
     }
 
     showProblem(problem: Problem | undefined): void {

@@ -3,30 +3,24 @@
 import { collaborativeText } from "../internal/binding.js";
 import { Form } from "./form.js";
 import type { FormOptions, InputOptions } from "./options.js";
+import { checkOptions, invalidArgument as invalid } from "./scope.js";
 import { textSource, valueSource } from "./sources.js";
 import { isTextControl } from "./text.js";
 
-export type { Format, FormOptions, FormValue, InputOptions, Problem } from "./options.js";
+export type { BoundField, FieldOptions, Format, FormOptions, FormValue, InputOptions, Problem } from "./options.js";
 
-/** Call it to end the binding. A valid value that the user has typed is then written. */
+/** Call it to end the binding. A valid value that the user has typed is then written, and any other is returned in the status. */
 export interface FormBinding {
     (): void;
     /** Asks the option `editable` again. That happens by itself after each change of the document. */
     refresh(): void;
 }
 
-const invalid = (message: string) => Object.assign(new TypeError(message), { code: "argument" });
-
 function check(element: Element, options: FormOptions | InputOptions): void {
     if (element?.nodeType !== 1) {
         throw invalid(`the first argument must be an element, was ${String(element)}`);
     }
-    if (typeof options?.container?.canEdit !== "function") {
-        throw invalid(`container must be a Container, was ${String(options?.container)}`);
-    }
-    if (options.part !== undefined && !Object.hasOwn(options.container.initialObjects, options.part)) {
-        throw invalid(`part must be an initial object of the option container, was ${options.part}`);
-    }
+    checkOptions(options);
 }
 
 function bindingOf(form: Form): FormBinding {

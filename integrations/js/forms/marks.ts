@@ -1,6 +1,9 @@
 // What a form adds to the page: texts next to controls, and the attribute `disabled`.
 
 import { randomId } from "../internal/hash.js";
+import type { ReturnedValue } from "../stores/typed.js";
+import type { Problem } from "./options.js";
+import { DISMISS, RETURNED } from "./problems.js";
 
 /* The controls that a form has disabled. It never enables those that the application has disabled. */
 const disabled = new WeakSet<Element>();
@@ -17,6 +20,17 @@ export function setAttribute(element: Element, name: string, value: string): voi
     } else {
         element.setAttribute(name, value);
     }
+}
+
+/** Returns the element that gives a value back to its author. */
+export function returnedNote({ text, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
+    const note = Object.assign(document.createElement("p"), { className: "thalweg-returned" });
+    const quote = Object.assign(document.createElement("q"), { textContent: text });
+    quote.style.whiteSpace = "pre-wrap";
+    note.setAttribute("role", "alert");
+    note.append(describe(RETURNED), " ", quote, " ",
+        Object.assign(document.createElement("button"), { type: "button", textContent: describe(DISMISS), onclick: dismiss }));
+    return note;
 }
 
 /** A text that describes some controls. It is in the page's own element for it, or else in a new one. */

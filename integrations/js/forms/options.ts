@@ -11,13 +11,14 @@ export type FormValue = TreeNode | SharedMap | SharedDirectory | Directory | Typ
  */
 export type Format = "integer" | "decimal" | "date" | "time" | "datetime" | "instant" | "month" | readonly string[];
 
-/** Why a value is not in the document. */
+/** Why a value is not in the document, or another text of a form. */
 export interface Problem {
     /** In English, unless it comes from a rule or from the browser. */
     readonly reason: string;
     /**
      * That of a rejection, or one of the form's: `required`, `number`, `integer`, `date`, `invalid` for the constraints of the
-     * control, and `not-saved` if the edit is impossible.
+     * control, `not-saved` if the edit is impossible, `unfinished` for a value that the user has yet to confirm, and `incomplete`
+     * while its object lacks other values. `returned` introduces a value that has lost its control, and `dismiss` is its button.
      */
     readonly code?: string | undefined;
 }
@@ -44,6 +45,28 @@ export interface FormOptions extends CommonOptions {
     readonly newRow?: ((name: string) => unknown) | undefined;
     /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
     readonly formats?: { readonly [name: string]: Format } | undefined;
+}
+
+export interface FieldOptions extends Omit<FormOptions, "newRow"> {
+    /** The field or key of `value`, like the name of a control. */
+    readonly name: string;
+}
+
+/** One field, for a control of a component library. */
+export interface BoundField<T = unknown> {
+    /** The stored value, or the one that the user has entered until it is written. */
+    readonly value: T;
+    /** The same for a text input: never undefined, with the decimal separator of the page, and an instant in the user's time zone. */
+    readonly text: string;
+    /** A value that the user is typing is written when they leave the input or press Enter, and any other at once. */
+    readonly setValue: (value: unknown) => void;
+    /** Why the value is not in the document. */
+    readonly error: string | undefined;
+    /** The names of the other users who are in this field. */
+    readonly editors: readonly string[];
+    readonly disabled: boolean;
+    /** Call it when the control gets the focus, so that others see the user in this field before they type. */
+    readonly onFocus: () => void;
 }
 
 export interface InputOptions extends CommonOptions {

@@ -2,10 +2,15 @@
 
 import { watchPresence } from "../stores/presence.js";
 import { all, type Unsubscribe } from "../stores/store.js";
+import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
 import type { Field } from "./field.js";
 import type { Form } from "./form.js";
+import { returnedNote } from "./marks.js";
 import type { Problem } from "./options.js";
+import { BLOCKED, problemOf } from "./problems.js";
+import type { Scope } from "./scope.js";
+import { isDraft, Unsaved } from "./unsaved.js";
 
 const WORKSPACE = "thalweg";
 const NAME = "field";
@@ -21,15 +26,22 @@ export function pageOf(container: Container): Page {
 
 /** The forms and fields that are bound to a container. */
 export class Page {
-    readonly #forms = new Set<Form>();
-    /* The forms with the option `editable`, whose result any change of the document can affect. */
-    readonly #guarded = new Set<Form>();
+    readonly unsaved: Unsaved;
+    /** How many rejections the user was shown. */
+    rejections = 0;
+    /** How many others there were, of values that the user had corrected already. */
+    corrections = 0;
+    readonly #scopes = new Set<Scope>();
+    /* The scopes with the option `editable`, whose result any change of the document can affect. */
+    readonly #guarded = new Set<Scope>();
     readonly #fields = new Set<Field>();
     /* The fields with edits that the service may still reject. */
     readonly #pending = new Set<Field>();
     /* The fields that show a rejection. */
     readonly #rejected = new Set<Field>();
-    #reporter: Form | undefined;
+    #reported: { readonly form: Form; readonly problem: Problem } | undefined;
+    readonly #returned = new Map<ReturnedValue, HTMLElement>();
+    #returnedTimer: ReturnType<typeof setTimeout> | undefined;
     /* The fields in which others are, with the keys that they had. */
     #occupied = new Map<Field, string>();
     #focused: Field | undefined;
@@ -37,42 +49,55 @@ export class Page {
     #scheduled = false;
     #unsubscribe: Unsubscribe | undefined;
 
-    constructor(private readonly container: Container) {}
-
-    /** Adds a form whose fields are there, because the container passes on earlier rejections at once. */
-    open(form: Form): void {
-        const { container } = this;
-        const refresh = () => this.#forms.forEach((each) => each.refresh());
-        this.#forms.add(form);
-        if (form.options.editable) {
-            this.#guarded.add(form);
-        }
-        if (this.#forms.size === 1) {
-            this.#unsubscribe = all(
-                container.onReadOnlyChanged(refresh),
-                // A new token can be limited to other parts, and a missing part or string can arrive.
-                ...(["connected", "closed", "channelAttached"] as const).map((event) => container.on(event, refresh)),
-                container.on("changed", () => this.#changed()),
-                // A rejection can be reported in the same turn.
-                container.on("saved", () => void setTimeout(() => container.dirty || this.#pending.clear())),
-                container.onRejectedEdit((rejected) => this.#reject(rejected)),
-                this.#presence() && watchPresence(container, NAME, () => this.#showEditorsSoon()),
-            );
-        }
+    constructor(private readonly container: Container) {
+        this.unsaved = new Unsaved(container, this.#fields);
     }
 
-    close(form: Form): void {
-        this.#guarded.delete(form);
-        if (this.#forms.delete(form) && this.#forms.size === 0) {
-            this.#unsubscribe?.();
+    /** Adds a scope whose fields are there, because the container passes on earlier rejections at once. */
+    open(scope: Scope): void {
+        this.#scopes.add(scope);
+        if (scope.options.editable) {
+            this.#guarded.add(scope);
         }
+        this.#unsubscribe ??= this.#subscribe();
+        this.#showReturnedSoon();
+    }
+
+    #subscribe(): Unsubscribe {
+        const { container } = this;
+        const refresh = () => {
+            this.#scopes.forEach((each) => each.refresh());
+            if (this.#reported?.problem === BLOCKED && !container.readOnly) {
+                this.#clearReport();
+            }
+        };
+        const settle = () => this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
+        return all(
+            container.onReadOnlyChanged(refresh),
+            // A new token can be limited to other parts, and a missing part or string can arrive.
+            ...(["connected", "closed", "channelAttached"] as const).map((event) => container.on(event, refresh)),
+            container.on("changed", () => this.#changed()),
+            // A rejection can be reported in the same turn.
+            container.on("saved", () => void setTimeout(() => container.dirty || settle())),
+            container.onRejectedEdit((rejected) => this.#reject(rejected)),
+            this.#presence() && watchPresence(container, NAME, () => this.#showEditorsSoon()),
+            typedValuesOf(container).subscribe(() => this.#showReturnedSoon()),
+            this.unsaved.watch(),
+        );
+    }
+
+    close(scope: Scope): void {
+        this.#guarded.delete(scope);
+        if (this.#scopes.delete(scope) && this.#scopes.size === 0) {
+            this.#unsubscribe?.();
+            this.#unsubscribe = undefined;
+        }
+        this.#showReturnedSoon();
     }
 
     add(field: Field): void {
         this.#fields.add(field);
-        if (field.focused) {
-            this.focus(field, true);
-        }
+        this.unsaved.offer(field);
         this.#showEditorsSoon();
     }
 
@@ -82,7 +107,7 @@ export class Page {
     }
 
     #changed(): void {
-        this.#guarded.forEach((form) => form.refresh());
+        this.#guarded.forEach((scope) => scope.refresh());
         // The key of a row without an identifier changes when the row moves.
         this.#publish();
         if ([...this.#occupied].some(([field, key]) => field.key() !== key)) {
@@ -93,8 +118,7 @@ export class Page {
     /** Records an edit of the user, after which earlier rejections are outdated. */
     wrote(field: Field | undefined): void {
         this.#rejected.forEach((each) => each !== field && this.#rejected.delete(each) && each.clearRejection());
-        this.#reporter?.showProblem(undefined);
-        this.#reporter = undefined;
+        this.#clearReport();
         if (field) {
             this.#pending.add(field);
         }
@@ -104,38 +128,75 @@ export class Page {
         const { field: path } = rejected;
         const hasName = ({ name }: Field) => `.${path}`.endsWith(`.${name}`);
         // A draft keeps its edits.
-        const takenBack = this.#isDraft() ? [] : [...this.#pending].filter((field) => field.isTakenBack(rejected));
+        const takenBack = isDraft(this.container) ? [] : [...this.#pending].filter((field) => field.isTakenBack(rejected));
+        // The service will decide on the corrected value.
+        if (takenBack.length === 0 && !isDraft(this.container) && [...this.#pending].some((field) => field.hasCorrected(rejected))) {
+            this.corrections++;
+            return;
+        }
+        const problem = problemOf(rejected);
+        this.rejections++;
         // The index of a row in the path may be outdated, so the edits of this page count first.
         const named = path === undefined || takenBack.some(hasName) ? [] : [...this.#fields].filter((field) => field.paths().includes(path));
         for (const field of new Set([...takenBack, ...named])) {
-            field.reject(rejected, takenBack.includes(field));
-            this.#pending.delete(field);
+            field.reject(problem, takenBack.includes(field));
             this.#rejected.add(field);
         }
         if (takenBack.length + named.length === 0) {
-            this.report({ reason: rejected.reason, code: rejected.code });
+            this.report(problem);
         }
+    }
+
+    /* Returns the form that shows what belongs to no control. */
+    #reporter(): Form | undefined {
+        const forms = [...this.#scopes].filter((scope): scope is Form => "root" in scope);
+        return forms.find((form) => form.noteFor("error", "")) ?? forms.find((form) => form.root.localName === "form");
     }
 
     /** Shows a problem that belongs to no control. */
     report(problem: Problem): void {
-        const forms = [...this.#forms];
-        this.#reporter?.showProblem(undefined);
-        this.#reporter = forms.find((form) => form.noteFor("error", "")) ?? forms.find((form) => form.root.localName === "form");
-        if (this.#reporter) {
-            this.#reporter.showProblem(problem);
+        const form = this.#reporter();
+        this.#clearReport();
+        this.#reported = form && { form, problem };
+        if (form) {
+            form.showProblem(problem);
         } else {
             console.warn(`Thalweg: ${problem.reason}`);
         }
     }
 
-    #isDraft(): boolean {
-        return "merge" in this.container;
+    #clearReport(): void {
+        this.#reported?.form.showProblem(undefined);
+        this.#reported = undefined;
+    }
+
+    /* A value can still return to a control that is bound in this turn. */
+    #showReturnedSoon(): void {
+        if (this.#returned.size + typedValuesOf(this.container).returned.length > 0) {
+            clearTimeout(this.#returnedTimer);
+            this.#returnedTimer = setTimeout(() => this.#showReturned());
+        }
+    }
+
+    #showReturned(): void {
+        const form = this.#reporter();
+        const values = form ? typedValuesOf(this.container).returned : [];
+        for (const [value, note] of this.#returned) {
+            if (!values.includes(value) || !form?.root.contains(note)) {
+                this.#returned.delete(value);
+                note.remove();
+            }
+        }
+        for (const value of values.filter((each) => !this.#returned.has(each))) {
+            const note = returnedNote(value, (problem) => form!.describe(problem));
+            this.#returned.set(value, note);
+            form!.place(note);
+        }
     }
 
     /* A draft has no connection. */
     #presence(): Latest | undefined {
-        return this.container.disposed || this.#isDraft() ? undefined : this.container.presence.workspace(WORKSPACE).latest(NAME);
+        return this.container.disposed || isDraft(this.container) ? undefined : this.container.presence.workspace(WORKSPACE).latest(NAME);
     }
 
     focus(field: Field, focused: boolean): void {
@@ -172,7 +233,7 @@ export class Page {
         }
         const previous = this.#occupied;
         this.#occupied = new Map(names.size === 0 ? [] : Array.from(this.#fields, (field) => [field, field.key()] as const).filter(([, key]) => names.has(key)));
-        previous.forEach((_, field) => this.#occupied.has(field) || field.setEditors(""));
-        this.#occupied.forEach((key, field) => field.setEditors([...names.get(key)!].join(", ")));
+        previous.forEach((_, field) => this.#occupied.has(field) || field.setEditors([]));
+        this.#occupied.forEach((key, field) => field.setEditors([...names.get(key)!]));
     }
 }

@@ -4,11 +4,44 @@ import { randomId } from "../internal/hash.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
+import { activeElement, refocus } from "./focus.js";
 import type { Form } from "./form.js";
 import { setEnabled } from "./marks.js";
+import { invalidArgument } from "./scope.js";
 import { isNode } from "./sources.js";
 
 type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAtEnd(content: unknown): void };
+
+/** Returns as many children of an element as possible that are in the given order already; of such sets, one with `preferred`. */
+function inOrder(children: readonly Element[], parent: Element, preferred: Element | undefined): Set<Element> {
+    interface Chain { readonly last: Element; readonly before: Chain | undefined }
+    const positions = new Map(Array.from(parent.children, (child, i) => [child, i]));
+    const longest = (candidates: readonly Element[]) => {
+        // For each length, the ascending chain that ends earliest.
+        const chains: Chain[] = [];
+        for (const last of candidates) {
+            let [low, high] = [0, chains.length];
+            while (low < high) {
+                const middle = (low + high) >> 1;
+                [low, high] = positions.get(chains[middle]!.last)! < positions.get(last)! ? [middle + 1, high] : [low, middle];
+            }
+            chains[low] = { last, before: chains[low - 1] };
+        }
+        const found = new Set<Element>();
+        for (let chain = chains.at(-1); chain; chain = chain.before) {
+            found.add(chain.last);
+        }
+        return found;
+    };
+    const present = children.filter((child) => positions.has(child));
+    const best = longest(present);
+    if (!preferred || best.has(preferred)) {
+        return best;
+    }
+    const index = present.indexOf(preferred);
+    const around = longest(present.filter((child, i) => i < index === positions.get(child)! < positions.get(preferred)!));
+    return around.size < best.size ? best : around;
+}
 
 /** An element with `data-rows` and a `template`. Each row is a form. */
 export class Rows {
@@ -17,6 +50,7 @@ export class Rows {
     /* The buttons of each row, and under the form of the list those that add rows. */
     readonly #buttons = new Map<Form, Element[]>();
     readonly #closed = new AbortController();
+    readonly #template: HTMLTemplateElement;
     #array: ArrayNode | undefined;
     #unwatch: Unsubscribe | undefined;
 
@@ -25,6 +59,12 @@ export class Rows {
         const type = form.source.slot(this.name)?.type;
         if (type !== "array" && !Array.isArray(form.source.slot(this.name)?.get())) {
             console.warn(`Thalweg shows no rows for "${this.name}", because the node has no array with this name.`);
+        }
+        this.#template = element.querySelector(":scope > template")!;
+        // Vue and React put the content of a template into the element itself, where its controls would count for the form.
+        this.#template.content.append(...this.#template.children);
+        if (!this.#template.content.firstElementChild) {
+            throw invalidArgument(`the template of the rows "${this.name}" must have an element`);
         }
         form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
     }
@@ -62,11 +102,13 @@ export class Rows {
         const nodes = Array.from(this.#array ?? []).filter((node) => isNode(node) && !Array.isArray(node));
         const present = new Set(nodes);
         this.#rows.forEach((row, node) => present.has(node) || this.#remove(node, row));
+        const active = activeElement(this.element.ownerDocument);
+        const roots = nodes.flatMap((node) => this.#rows.get(node)?.root ?? []);
+        const staying = inOrder(roots, this.element, roots.find((root) => root.matches(":focus-within")));
         let next: Element | null = null;
         for (const node of nodes.toReversed()) {
             const root = this.#rows.get(node)?.root ?? this.#create();
-            // Moving the row with the focus would end the user's typing, so the others move around it.
-            if ((root.parentNode !== this.element || root.nextElementSibling !== next) && !root.matches(":focus-within")) {
+            if (!staying.has(root)) {
                 this.element.insertBefore(root, next);
             }
             if (!this.#rows.has(node)) {
@@ -74,11 +116,12 @@ export class Rows {
             }
             next = root;
         }
+        // A moved control loses the focus, but keeps its selection.
+        refocus(active);
     }
 
     #create(): HTMLElement {
-        const template = this.element.querySelector<HTMLTemplateElement>(":scope > template")!;
-        const root = this.element.ownerDocument.importNode(template.content.firstElementChild!, true) as HTMLElement;
+        const root = this.element.ownerDocument.importNode(this.#template.content.firstElementChild!, true) as HTMLElement;
         // Radio buttons with one name would be one group across all rows.
         const suffix = randomId();
         for (const radio of root.querySelectorAll<HTMLInputElement>("input[type=radio][name]")) {
@@ -128,6 +171,7 @@ export class Rows {
         const index = array.indexOf(row.source.value);
         const target = index + Number(button.getAttribute("data-move"));
         if (button.hasAttribute("data-remove")) {
+            row.discard();
             array.removeAt(index);
             // The button with the focus is gone.
             (this.#buttons.get(this.form)?.[0] as HTMLElement | undefined)?.focus();

@@ -32,17 +32,26 @@ interface Keyed {
     delete(key: string): unknown;
 }
 
+/** Returns the valid value that the user has entered for another name of the form, if it is not written yet. */
+export type Entered = (name: string) => { readonly value: unknown } | undefined;
+
+/** A missing object cannot be created, because a field that it requires has no value yet. */
+export class IncompleteObject extends Error {}
+
 /** A field of a node or a key of a map. */
 export interface Slot {
     /** Such as `string` or `array`; undefined if the schema does not tell. */
     readonly type?: string | undefined;
+    /** That of the elements of an array. */
+    readonly elementType?: string | undefined;
     readonly format?: Format | undefined;
     /** What is stored for an empty control. It is missing if a value is required. */
     readonly empty?: { readonly value: null | undefined } | undefined;
     /** Whether it cannot be set, like an identifier. */
     readonly fixed?: boolean;
     get(): unknown;
-    set(value: unknown): void;
+    /** @param entered gives the other fields of an object that must be created first */
+    set(value: unknown, entered?: Entered): void;
 }
 
 /** What the controls of one form are bound to. */
@@ -54,10 +63,14 @@ export interface Source {
     slot(name: string): Slot | undefined;
     /** Returns the keys and indexes from the root of the tree. With `stable`, identifiers replace indexes, which others may not share. */
     path(stable: boolean): string[];
+    /** Returns what tells a row from others if its stable path has an index. */
+    fingerprint(): unknown;
+    /** Whether the node has been removed, itself or with an ancestor. */
+    removed(): boolean;
     watch(listener: () => void): Unsubscribe;
 }
 
-/** Below an optional object that is missing. */
+/** Below a missing object whose type is unknown. */
 const UNREACHABLE: Slot = { fixed: true, get: () => undefined, set() {} };
 
 export const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && PLACE in value;
@@ -65,13 +78,66 @@ export const isNode = (value: unknown): value is Node => typeof value === "objec
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
 const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) => (members && Object.hasOwn(members, name) ? members[name] : undefined);
 
-/** Returns the type of a place, and whether it allows null. */
-function typesOf(declared: unknown): { type: string | undefined; nullable: boolean } {
+/** Returns the type of a place if it has only one, and whether it allows null. */
+function typesOf(declared: unknown): { schema: Schema | undefined; type: string | undefined; nullable: boolean } {
     const types = [(declared as Schema | undefined)?.allowedTypes ?? declared ?? []].flat()
-        .map((each) => (typeof each === "function" && !("identifier" in each) ? (each as () => Schema)() : each as Schema))
-        .map(({ kind, identifier }) => (kind === "leaf" ? identifier!.slice(LEAF.length) : kind));
-    const others = types.filter((type) => type !== "null");
-    return { type: others.length === 1 ? others[0] : undefined, nullable: others.length < types.length };
+        .map((each) => (typeof each === "function" && !("identifier" in each) ? (each as () => Schema)() : each as Schema));
+    const others = types.filter(({ identifier }) => identifier !== `${LEAF}null`);
+    const schema = others.length === 1 ? others[0] : undefined;
+    return { schema, type: schema?.kind === "leaf" ? schema.identifier!.slice(LEAF.length) : schema?.kind, nullable: others.length < types.length };
+}
+
+/** Returns what an object's schema says about one of its fields. */
+function declarationOf({ info, formats }: Schema, name: string, format: Format | undefined): Omit<Slot, "get" | "set"> {
+    const declared = member(info, name);
+    const { schema, type, nullable } = typesOf(declared);
+    return {
+        type,
+        elementType: type === "array" ? typesOf(schema!.info).type : undefined,
+        format: format ?? member(formats, name),
+        empty: !declared || declared.kind === "optional" ? { value: undefined } : nullable ? { value: null } : undefined,
+        fixed: declared?.kind === "identifier",
+    };
+}
+
+/** Returns the content of a new object. A required field without an entered value gets that of an empty control. */
+function contentOf(schema: Schema, prefix: string, entered: Entered): Record<string, unknown> {
+    return Object.fromEntries(Object.keys(schema.info ?? {}).flatMap((name) => {
+        const { type, format, empty, fixed } = declarationOf(schema, name, undefined);
+        const nested = type === "object" && (!empty || entered(`${prefix}${name}.`));
+        const blank = new Map<unknown, unknown>([["string", format ? undefined : ""], ["boolean", false], ["array", []], ["map", {}]]).get(type);
+        const found = nested ? { value: contentOf(typesOf(schema.info![name]).schema!, `${prefix}${name}.`, entered) }
+            : entered(prefix + name) ?? empty ?? (blank === undefined ? undefined : { value: blank });
+        if (!found && !fixed) {
+            throw new IncompleteObject(prefix + name);
+        }
+        return found?.value === undefined ? [] : [[name, found.value]];
+    }));
+}
+
+/**
+ * Returns a field below an optional object that is missing. Setting it creates the object.
+ *
+ * @param prefix the name of `node` in the form, with a point
+ */
+function missingSlot(node: Node, prefix: string, name: string, format: Format | undefined): Slot | undefined {
+    const [key, ...rest] = name.split(".") as [string, ...string[]];
+    const inside = (schema: Schema | undefined, field: string) => typesOf(member(schema?.info, field)).schema;
+    const outer = inside(schemaOf(node), key);
+    const owner = rest.slice(0, -1).reduce(inside, outer);
+    if (owner?.kind !== "object" || !owner.info) {
+        return UNREACHABLE;
+    }
+    const full = prefix + name;
+    return member(owner.info, rest.at(-1)!) && {
+        ...declarationOf(owner, rest.at(-1)!, format),
+        get: () => undefined,
+        set(value, entered) {
+            // The objects on the way to this field are needed even if they are optional.
+            const given: Entered = (each) => (each === full || each.endsWith(".") && full.startsWith(each) ? { value } : entered?.(each));
+            node[key] = contentOf(outer!, `${prefix}${key}.`, given);
+        },
+    };
 }
 
 function keySlot(map: Keyed, key: string, type: string | undefined, format: Format | undefined): Slot {
@@ -87,27 +153,20 @@ function keySlot(map: Keyed, key: string, type: string | undefined, format: Form
     };
 }
 
-function nodeSlot(node: Node, name: string, format: Format | undefined): Slot | undefined {
-    const { kind, info, formats } = schemaOf(node);
+function nodeSlot(node: Node, name: string, format: Format | undefined, prefix = ""): Slot | undefined {
+    const schema = schemaOf(node);
+    const { kind, info } = schema;
     if (kind === "map") {
         return keySlot(node as unknown as Keyed, name, typesOf(info).type, format);
     }
     if (kind === "object" && Object.hasOwn(node, name)) {
-        const declared = member(info, name);
-        const { type, nullable } = typesOf(declared);
-        return {
-            type,
-            format: format ?? member(formats, name),
-            empty: !declared || declared.kind === "optional" ? { value: undefined } : nullable ? { value: null } : undefined,
-            fixed: declared?.kind === "identifier",
-            get: () => node[name],
-            set: (value) => void (node[name] = value),
-        };
+        return { ...declarationOf(schema, name, format), get: () => node[name], set: (value) => void (node[name] = value) };
     }
     const dot = name.indexOf(".");
     if (kind === "object" && dot > 0 && Object.hasOwn(node, name.slice(0, dot))) {
         const child = node[name.slice(0, dot)];
-        return child == null ? UNREACHABLE : isNode(child) ? nodeSlot(child, name.slice(dot + 1), format) : undefined;
+        return child == null ? missingSlot(node, prefix, name, format)
+            : isNode(child) ? nodeSlot(child, name.slice(dot + 1), format, prefix + name.slice(0, dot + 1)) : undefined;
     }
     // A getter of the application's class, such as a sum.
     return kind === "object" && name in node && typeof node[name] !== "function" ? { ...UNREACHABLE, format, get: () => node[name] } : undefined;
@@ -122,12 +181,23 @@ function pathOf(node: Node, stable: boolean): string[] {
     return [...pathOf(parent, stable), String(identifier ? node[identifier[0]] : key)];
 }
 
+function topOf(node: Node): Node {
+    const { parent } = node[PLACE]();
+    return parent ? topOf(parent) : node;
+}
+
+/* Maps and strings keep their place. */
+const FIXED = { fingerprint: () => undefined, removed: () => false };
+
 export function valueSource(value: FormValue, formats: FormOptions["formats"]): Source {
-    const common = { value, watch: (listener: () => void) => watch(value, listener) };
+    const common = { ...FIXED, value, watch: (listener: () => void) => watch(value, listener) };
     const given: unknown = value;
     if (isNode(given) && !Array.isArray(value)) {
+        const root = topOf(given);
         return {
             ...common,
+            fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key)) ? Object.values(given).filter((each) => !isNode(each)) : undefined),
+            removed: () => topOf(given) !== root,
             structure: given[PLACE]().tree ?? "",
             slot: (name) => nodeSlot(given, name, member(formats, name)),
             path: (stable) => pathOf(given, stable),
@@ -142,5 +212,5 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
 }
 
 export function textSource(text: SharedString): Source {
-    return { value: text as unknown as FormValue, structure: text.id, slot: () => ({ get: () => text, set() {} }), path: () => [], watch: () => () => {} };
+    return { ...FIXED, value: text as unknown as FormValue, structure: text.id, slot: () => ({ get: () => text, set() {} }), path: () => [], watch: () => () => {} };
 }

@@ -115,6 +115,13 @@ export class TextControl {
         }
     }
 
+    /** Replaces the text as the user would, and returns whether that has succeeded. */
+    replace(text: string): boolean {
+        this.control.value = text;
+        this.#write();
+        return this.control.value === text;
+    }
+
     #revert(event: Event, redo: boolean): void {
         event.preventDefault();
         this.edit(() => (redo ? this.#binding.redo() : this.#binding.undo()));

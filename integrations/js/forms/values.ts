@@ -1,7 +1,8 @@
 // Converts between what controls show and what is stored.
 
 import type { Format, Problem } from "./options.js";
-import type { Slot } from "./sources.js";
+import { INVALID } from "./problems.js";
+import type { Entered, Slot } from "./sources.js";
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLOutputElement;
 export type Parsed = { readonly value: unknown } | { readonly problem: Problem };
@@ -18,20 +19,25 @@ const DATES = new Map<unknown, readonly [string, string]>([
 ]);
 const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "month"], ["time", "time"], ["datetime-local", "datetime"]]);
 
+const errors = new WeakMap<Control, string>();
 const problem = (code: string, reason: string) => ({ problem: { code, reason } });
 const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
-const isNumeric = (control: Control) => control.type === "number" || control.type === "range";
+const isNumeric = (control: Control | undefined) => control?.type === "number" || control?.type === "range";
 
 /** Whether the user chooses a value at once, instead of typing it. */
 export const isChoice = (control: Control): boolean => isSelect(control) || control.type === "checkbox" || control.type === "radio";
 /** Whether a control has segments, each of which causes a `change` event. */
 export const isDate = (control: Control): boolean => DATE_CONTROLS.has(control.type) || control.type === "week";
 
+/** Whether an element takes its value from the keyboard, so that it can be unfinished. */
+export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement => element.localName === "textarea"
+    || element.localName === "input" && (isDate(element as Control) || ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type));
+
 /** Returns the decimal separator in the language of the page. Number inputs and choices always have a point in their value. */
-function separatorOf(control: Control): string {
+function separatorOf(control: Control | undefined): string {
     try {
-        const language = control.closest("[lang]")?.getAttribute("lang") || undefined;
-        return !isNumeric(control) && !isChoice(control) && (0.5).toLocaleString(language).includes(",") ? "," : ".";
+        const language = (control ?? globalThis.document?.documentElement)?.closest("[lang]")?.getAttribute("lang") || undefined;
+        return !isNumeric(control) && !(control && isChoice(control)) && (0.5).toLocaleString(language).includes(",") ? "," : ".";
     } catch {
         // The page has an invalid language.
         return ".";
@@ -39,12 +45,12 @@ function separatorOf(control: Control): string {
 }
 
 /** Returns the type and format of a value. What the schema does not tell follows from the stored value or the control. */
-function kindOf(control: Control, slot: Slot): { type: string; format: Format | undefined } {
+function kindOf(control: Control | undefined, slot: Slot): { type: string; format: Format | undefined } {
     const stored = slot.format === "decimal" ? "string" : typeof slot.get();
     const type = slot.type ?? (["string", "number", "boolean"].includes(stored) ? stored
         : isNumeric(control) || slot.format === "integer" ? "number" : "string");
-    const decimal = isNumeric(control) || control.inputMode === "decimal";
-    return { type, format: slot.format ?? DATE_CONTROLS.get(control.type) ?? (decimal ? "decimal" : undefined) };
+    const decimal = isNumeric(control) || control?.inputMode === "decimal";
+    return { type, format: slot.format ?? DATE_CONTROLS.get(control?.type ?? "") ?? (decimal ? "decimal" : undefined) };
 }
 
 function isList(controls: readonly Control[], slot: Slot): boolean {
@@ -59,11 +65,10 @@ function choicesOf(controls: readonly Control[]): (readonly [{ value: string }, 
         (isSelect(control) ? Array.from(control.options, (option) => [option, "selected"] as const) : [[control, "checked"] as const]));
 }
 
-/** Returns a text that differs when a field has other choices. */
-export const choiceValues = (controls: readonly Control[]): string => JSON.stringify(choicesOf(controls).map(([choice]) => choice.value));
+/** Returns a list that differs when a field has other choices, also new elements with the same values. */
+export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
-function parseNumber(text: string, control: Control, type: string, format: Format | undefined): Parsed {
-    const separator = separatorOf(control);
+function parseNumber(text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control)): Parsed {
     // Digit groups are refused: 1,250 has another value in each language.
     const exponent = isNumeric(control) ? "(e[+-]?[0-9]{1,3})?" : "";
     const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[${separator}][0-9]+)${exponent}$`, "i");
@@ -86,6 +91,34 @@ function parseDate(text: string, format: Format, [pattern, example]: readonly [s
     return { value: format === "instant" ? new Date(text).toJSON() : text };
 }
 
+/** Converts the texts of choices to the type of a list's elements. What the schema does not tell follows from the stored ones. */
+function parseList(elements: readonly unknown[], slot: Slot): Parsed {
+    const stored = slot.get();
+    const type = slot.elementType ?? (slot.format === "integer" ? "number" : Array.isArray(stored) ? typeof stored[0] : undefined);
+    const value = elements.map((each) => (typeof each !== "string" ? each
+        : type === "number" ? (each.trim() === "" ? NaN : Number(each)) : type === "boolean" ? each === "true" : each));
+    return value.some((each) => typeof each === "number" && !Number.isFinite(each)) ? { problem: INVALID } : { value };
+}
+
+/** Returns the constraint of a control that its value violates. The error that the form has set itself does not count. */
+function violation(control: Control): Parsed | undefined {
+    const own = errors.get(control);
+    if (own) {
+        control.setCustomValidity("");
+    }
+    const found = control.validity.valid ? undefined : problem("invalid", control.validationMessage || INVALID.reason);
+    if (own) {
+        control.setCustomValidity(own);
+    }
+    return found;
+}
+
+/** Makes an error of the form the custom validity of a control. */
+export function setError(control: Control, message: string): void {
+    errors.set(control, message);
+    control.setCustomValidity(message);
+}
+
 /** Returns the value that the controls of a field have, or why it cannot be stored. */
 export function parse(controls: readonly Control[], control: Control, slot: Slot): Parsed {
     if (isList(controls, slot)) {
@@ -94,16 +127,45 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
         const chosen = choices.filter(([choice, flag]) => Reflect.get(choice, flag)).map(([choice]) => choice.value);
         // A value for which the page has no choice stays.
         const kept = stored.filter((each) => chosen.includes(String(each)) || !choices.some(([choice]) => choice.value === String(each)));
-        return { value: [...kept, ...chosen.filter((each) => !kept.map(String).includes(each))] };
+        return parseList([...kept, ...chosen.filter((each) => !kept.map(String).includes(each))], slot);
     }
     if (control.type === "checkbox") {
         return { value: (control as HTMLInputElement).checked };
     }
-    if (!isChoice(control) && !control.validity.valid) {
-        return problem("invalid", control.validationMessage);
+    return (isChoice(control) ? undefined : violation(control)) ?? parseText(control.value, control, slot);
+}
+
+/** Returns a time in the user's zone, as `datetime-local` has it. */
+const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().slice(0, 19).replace(/:00$/, "");
+
+/**
+ * Returns what is stored for the value of a component, or why it cannot be stored.
+ *
+ * @param control the input into which the user has typed it
+ */
+export function parseValue(value: unknown, control: Control | undefined, slot: Slot): Parsed {
+    // Components pass null for a text that they cannot read.
+    const failure = control && (violation(control) ?? (value == null && control.value.trim() !== "" ? { problem: INVALID } : undefined));
+    if (failure || value instanceof Date && !value.toJSON()) {
+        return failure ?? { problem: INVALID };
     }
+    if (Array.isArray(value) || value == null && slot.type === "array") {
+        return parseList(value ?? [], slot);
+    }
+    if (value instanceof Date) {
+        const [start, end] = new Map<unknown, number[]>([["date", [0, 10]], ["month", [0, 7]], ["time", [11]], ["datetime", [0]]]).get(slot.format) ?? [];
+        return { value: start === undefined ? value.toJSON() : localText(value).slice(start, end) };
+    }
+    if (typeof value === "number") {
+        const type = slot.type ?? (slot.format === "decimal" || typeof slot.get() === "string" ? "string" : "number");
+        return type === "number" && slot.format !== "integer" && Number.isFinite(value) ? { value } : parseNumber(String(value), undefined, type, slot.format, ".");
+    }
+    // A chosen value has a point in every language.
+    return typeof value === "string" || value == null ? parseText(value ?? "", control, slot, control || `${value}`.includes(",") ? undefined : ".") : { value };
+}
+
+function parseText(text: string, control: Control | undefined, slot: Slot, separator?: string): Parsed {
     const { type, format } = kindOf(control, slot);
-    const text = control.value;
     const free = type === "string" && format === undefined;
     if ((free ? text : text.trim()) === "") {
         return slot.empty ?? (free ? { value: "" } : problem("required", "Enter a value."));
@@ -112,15 +174,15 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
         return { value: text === "true" };
     }
     const date = DATES.get(format);
-    return type === "number" || format === "decimal" || format === "integer" ? parseNumber(text, control, type, format)
+    return type === "number" || format === "decimal" || format === "integer" ? parseNumber(text, control, type, format, separator)
         : date ? parseDate(text.trim(), format!, date) : { value: text };
 }
 
 /** Stores a value. An array node gets only its differences, so that the choices of several users add up. */
-export function write(slot: Slot, value: unknown): void {
+export function write(slot: Slot, value: unknown, entered: Entered): void {
     const node = slot.get() as (readonly unknown[] & { removeAt?(index: number): void; push(...values: unknown[]): void }) | undefined;
     if (!Array.isArray(value) || !node?.removeAt) {
-        slot.set(value);
+        slot.set(value, entered);
         return;
     }
     for (let i = node.length - 1; i >= 0; i--) {
@@ -131,17 +193,18 @@ export function write(slot: Slot, value: unknown): void {
     value.filter((each) => !node.includes(each)).forEach((each) => node.push(each));
 }
 
-function textOf(control: Control, slot: Slot): string {
+/** Returns the stored value as a control shows it. */
+export function textOf(control: Control | undefined, slot: Slot): string {
     const value = slot.get();
     const { type, format } = kindOf(control, slot);
     const text = typeof value === "object" || value === undefined ? "" : String(value);
     // Java adds the name of a zone in brackets.
     const time = format === "instant" ? new Date(text.replace(/\[.*\]$/, "")) : undefined;
     if (time?.toJSON()) {
-        return new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().slice(0, 19).replace(/:00$/, "");
+        return localText(time);
     }
     // Date inputs refuse more than milliseconds.
-    return isDate(control) ? text.replace(/(\.\d{3})\d+$/, "$1") : type === "number" || format === "decimal" ? text.replace(".", separatorOf(control)) : text;
+    return control && isDate(control) || DATES.has(format) ? text.replace(/(\.\d{3})\d+$/, "$1") : type === "number" || format === "decimal" ? text.replace(".", separatorOf(control)) : text;
 }
 
 /** Makes the controls of a field show the stored value. A select without options gets the values of an enum. */
@@ -166,6 +229,10 @@ export function show(controls: readonly Control[], slot: Slot): void {
             (control as HTMLInputElement).checked = control.type === "radio" ? control.value === text : value === true;
         } else if (control.value !== text || control.validity.badInput || isSelect(control) && control.selectedIndex < 0) {
             control.value = text;
+        }
+        // By default, times may have no seconds and numbers no fraction, so that the stored value would block the form.
+        if (control.validity.stepMismatch && !control.hasAttribute("step")) {
+            control.setAttribute("step", "any");
         }
     }
 }

@@ -1,5 +1,7 @@
-import { useEffect, useRef, useState } from "react";
-import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import { useEffect, useMemo, useRef, useState } from "react";
+import { bindForm, bindInput, type BoundField, type FieldOptions, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import { SingleField } from "../forms/single.js";
+import { useStore } from "./values.js";
 
 /** Binds an element once for the same dependencies. The binding always sees the functions of the latest render. */
 function useBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, options: O, dependencies: unknown[]): (element: E | null) => void {
@@ -28,4 +30,22 @@ export function useForm(options: FormOptions): (element: HTMLElement | null) => 
 /** Returns a `ref` that binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */
 export function useInput(options: InputOptions): (element: HTMLInputElement | HTMLTextAreaElement | null) => void {
     return useBinding(bindInput, options, [options.text, options.container, options.part, !options.editable]);
+}
+
+/**
+ * Binds one field of a tree node or a map, for a controlled component such as those of MUI. Give the component no `name`.
+ *
+ * @typeParam T is not checked at run time
+ */
+export function useField<T = unknown>(options: FieldOptions): BoundField<T> {
+    const { field, latest } = useMemo(() => {
+        const given = { ...options };
+        return { field: new SingleField(given), latest: given };
+    }, [options.value, options.container, options.name, options.part, !options.editable]);
+    const state = useStore(field.store);
+    useEffect(() => {
+        Object.assign(latest, options);
+        field.refresh();
+    });
+    return { ...state, value: state.value as T, setValue: field.setValue, onFocus: field.onFocus };
 }

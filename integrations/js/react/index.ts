@@ -1,9 +1,10 @@
 "use client";
 // Hooks for React 18 and 19. They work with the objects of both `thalweg` and `thalweg/full`.
 
+export type { BoundField, FieldOptions } from "../forms/index.js";
 export type { DocumentOptions, OtherValue, Status, ValueSource } from "../stores/index.js";
 export { ClientSuspense, ThalwegProvider, useClient, useDocument, useText } from "./documents.js";
-export { useForm, useInput } from "./forms.js";
+export { useField, useForm, useInput } from "./forms.js";
 export { useBlobUrl, useStructure } from "./handles.js";
 export { usePresence } from "./presence.js";
 export { useStatus } from "./status.js";

@@ -5,4 +5,5 @@ export { blobUrlStore, structureStore, type BlobUrl } from "./handles.js";
 export { presenceStore, type OtherValue } from "./presence.js";
 export { statusStore, type Status } from "./status.js";
 export type { Store } from "./store.js";
+export type { ReturnedValue } from "./typed.js";
 export { treeStore, valueStore, type ValueSource } from "./values.js";

@@ -1,6 +1,7 @@
 import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import { all, storeOf, type Store } from "./store.js";
+import { typedValuesOf, type ReturnedValue } from "./typed.js";
 import { watch, type ValueSource } from "./values.js";
 
 /** The state of a document's connection and edits. */
@@ -8,7 +9,12 @@ export interface Status {
     readonly connectionState: ConnectionState;
     /** Whether there are edits that the service has not acknowledged. */
     readonly dirty: boolean;
-    /** Whether all edits would survive a reload: the service has them, or the store while there is no connection. */
+    /** Whether it is `dirty`, or a bound control has a value that the document lacks. Say "Saved" only if this is false. */
+    readonly unsaved?: boolean;
+    /**
+     * Whether all edits would survive a reload: the service has them, or the store while there is no connection. It is false
+     * while a bound control has a value that the document lacks.
+     */
     readonly stored: boolean;
     readonly readOnly: boolean;
     /** Whether the document is locked. If it is also `readOnly` and `dirty`, it differs from the locked one. */
@@ -17,6 +23,8 @@ export interface Status {
     readonly rejected?: RejectedEdit | undefined;
     /** The edit that the service defers, while it waits. See `Container.onDeferredEdit`. */
     readonly deferred?: DeferredEdit | undefined;
+    /** Typed values that could not be written and have lost their control, for example with its row. A bound `form` shows them. */
+    readonly returnedValues?: readonly ReturnedValue[];
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
     readonly closed: { readonly status: number; readonly reason: string } | undefined;
     /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
@@ -65,6 +73,7 @@ export function linkAndContents(document: Container | LocalFirst): readonly [Lin
  */
 export function statusStore(document: Container | LocalFirst): Store<Status> {
     const [link, contents] = linkAndContents(document);
+    const typed = typedValuesOf(link);
     let edits = 0;
     let storedEdits = -1;
     let deferred: DeferredEdit | undefined;
@@ -109,15 +118,17 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             deferred = edit;
             changed();
         }) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, emitter.on("changed", edited), watch(link, update), () => waits.abort());
+        return all(recordClosing(link), stopRejections, stopDeferrals, typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
         dirty: link.dirty,
-        stored: !link.dirty || storedEdits === edits,
+        unsaved: link.dirty || typed.unsaved,
+        stored: !typed.unsaved && (!link.dirty || storedEdits === edits),
         readOnly: link.readOnly,
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),
         deferred,
+        returnedValues: typed.returned,
         closed: link.connectionState === "closed" ? closings.get(link) : undefined,
         replaced: replacements.get(link),
     }));

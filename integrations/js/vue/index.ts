@@ -14,6 +14,7 @@ import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from
 import type { Container, ContainerSchema, Handle, JsonValue, Structure, ThalwegClient } from "../thalweg.js";
 import { useStore, useSubscription, type Missing } from "./store.js";
 
+export { useField, type FieldModel } from "./field.js";
 export type { BlobUrl, DocumentOptions, OpenText, OtherValue, Status, ValueSource };
 
 const CLIENT = Symbol("thalweg");

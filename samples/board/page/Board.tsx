@@ -63,9 +63,9 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
     target.moveToIndex(Math.min(gap, target.length), from, source);
 }
 
-function describe({ connectionState, dirty, stored, readOnly }: Status, limit?: string): string {
+function describe({ connectionState, unsaved, stored, readOnly }: Status, limit?: string): string {
     const online = connectionState === "connected";
-    if (!dirty) return !online ? "Offline" : readOnly ? "View only" : limit ?? "Saved";
+    if (!unsaved) return !online ? "Offline" : readOnly ? "View only" : limit ?? "Saved";
     if (!online) return stored ? "Offline, saved on this device" : "Offline, not saved yet";
     return readOnly ? "View only, some edits are not saved" : "Saving…";
 }

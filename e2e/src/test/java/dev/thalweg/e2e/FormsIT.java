@@ -317,7 +317,8 @@ class FormsIT {
 
         type(control(ada, "article").first(), "rasp");
         bob.evaluate("() => order.lines.removeAt(0)");
-        assertThat(ada.locator("form > [role=alert]")).containsText("\"rasp\" was not saved");
+        assertThat(ada.locator("form > [role=alert]")).hasText("This was not saved: rasp Dismiss");
+        ada.getByText("Dismiss").click();
         ada.evaluate("() => order.lines.push(...['a', 'b', 'c'].map(article => ({ article, count: 1 })))");
         assertThat(ada.locator("form > [role=alert]")).hasText("At most three lines");
 
@@ -355,8 +356,10 @@ class FormsIT {
                     <button type="button" data-set="bugdet" value="1">Misspelled</button>`)""");
         ada.getByText("Double").click();
         assertThat(ada.locator("[role=alert]")).hasText(TOO_MUCH);
+        browser.expect("was \"bugdet\"");
         ada.getByText("Misspelled").click();
-        assertThat(ada.locator("[role=alert]")).containsText("was \"bugdet\"");
+        assertThat(ada.locator("[role=alert]")).hasText("This could not be saved.");
+        assertEquals(1, browser.console().stream().filter(line -> line.contains("was \"bugdet\"")).count());
         type(control(ada, "budget"), "8");
         ada.getByText("Cancel").dispatchEvent("click");
         assertThat(control(ada, "budget")).hasValue("");

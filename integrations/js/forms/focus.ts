@@ -1,0 +1,77 @@
+// Tells whether the user has left a control, or the page has only moved it or lost the focus itself.
+
+/** Returns the element with the focus, also inside shadow trees. */
+export function activeElement(page: Document | undefined = globalThis.document): HTMLElement | undefined {
+    let active = page?.activeElement;
+    while (active?.shadowRoot?.activeElement) {
+        active = active.shadowRoot.activeElement;
+    }
+    return active && active !== page?.body ? active as HTMLElement : undefined;
+}
+
+export const isActive = (element: Element | undefined): boolean => element !== undefined && activeElement(element.ownerDocument) === element;
+
+/** Gives the focus to an element unless another one has it, and returns whether it has it then. */
+export function refocus(element: HTMLElement | undefined): boolean {
+    const other = element && activeElement(element.ownerDocument);
+    // A dialog takes the focus that a control inside it has lost.
+    if (element && (!other || other.contains(element))) {
+        element.focus({ preventScroll: true });
+    }
+    return isActive(element);
+}
+
+function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): boolean {
+    return [...addedNodes, ...removedNodes].some((node) => node.contains(element));
+}
+
+/** The stay of the user in one control. */
+export class Visit {
+    readonly #observer = new MutationObserver((records) => this.#check(records));
+    readonly #ended = new AbortController();
+
+    /** @param left is called once, when the user has left the control */
+    constructor(readonly element: HTMLElement, private readonly left: () => void) {
+        // Some browsers take the focus from a moved element without an event.
+        this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
+        element.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
+            if (relatedTarget || !isTrusted) {
+                this.#leave();
+            } else {
+                // If a script is moving the element, it has finished by then.
+                queueMicrotask(() => this.#check(this.#observer.takeRecords(), true));
+            }
+        }, this.signalled);
+    }
+
+    /** The options for listeners that end with the visit. */
+    get signalled(): AddEventListenerOptions {
+        return { signal: this.#ended.signal };
+    }
+
+    #check(records: readonly MutationRecord[], blurred = false): void {
+        const { element } = this;
+        // The element stays active while the user is in another window.
+        if (this.#ended.signal.aborted || isActive(element)) {
+            return;
+        }
+        if (!element.isConnected) {
+            // A framework may be about to end the binding, and to bind the field elsewhere.
+            setTimeout(() => refocus(element) || this.#leave());
+        } else if (records.some((record) => moves(record, element)) ? !refocus(element) : blurred) {
+            this.#leave();
+        }
+    }
+
+    #leave(): void {
+        if (!this.#ended.signal.aborted) {
+            this.end();
+            this.left();
+        }
+    }
+
+    end(): void {
+        this.#observer.disconnect();
+        this.#ended.abort();
+    }
+}

@@ -1,0 +1,75 @@
+// Keeps values that are not in the document on the device, while their page is hidden or after it has ended.
+
+import { randomId } from "../internal/hash.js";
+import { isObject } from "../internal/json.js";
+import type { Container } from "../thalweg.js";
+
+/* A container with a store has the beginning of its keys in the local storage under this name. */
+const PREFIX = Symbol.for("thalweg.typed");
+
+/** A value that a user has entered. */
+export interface Kept {
+    readonly name: string;
+    readonly text: string;
+    /** That of its field, unless the field is gone. */
+    readonly key?: string | undefined;
+    /** That of its field. The value returns to the control only if this is still the same. */
+    readonly context?: string | undefined;
+}
+
+const isKept = (value: unknown): value is Kept => isObject(value) && typeof value.name === "string" && typeof value.text === "string";
+
+function parse(record: string | null): Kept[] {
+    try {
+        return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept).map(({ name, text, key, context }) => ({ name, text, key, context }));
+    } catch {
+        return [];
+    }
+}
+
+export const hasStore = (container: Container): boolean => typeof Reflect.get(container, PREFIX) === "string";
+
+/** The record of one container. Without a store, it lasts as long as the tab, and belongs to the user of the token. */
+export class KeptValues {
+    readonly #id = randomId();
+    #prefix: string | undefined;
+    #written = false;
+
+    constructor(private readonly container: Container) {}
+
+    #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
+        const { container } = this;
+        const stored = hasStore(container);
+        const user = stored || this.#prefix || container.disposed ? undefined : container.audience.myself()?.id;
+        this.#prefix ??= stored ? Reflect.get(container, PREFIX) as string : user && `thalweg/typed/${JSON.stringify([user, container.id])}/`;
+        try {
+            const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
+            return storage && this.#prefix ? action(storage, this.#prefix) : undefined;
+        } catch {
+            // The storage is full, or the browser refuses it.
+            return undefined;
+        }
+    }
+
+    /** Replaces the record, and returns whether that has succeeded. */
+    write(values: readonly Kept[]): boolean {
+        return values.length === 0 && !this.#written || (this.#use((storage, prefix) => {
+            if (values.length === 0) {
+                storage.removeItem(prefix + this.#id);
+            } else {
+                storage.setItem(prefix + this.#id, JSON.stringify(values, ["name", "text", "key", "context"]));
+            }
+            this.#written = values.length > 0;
+            return true;
+        }) ?? false);
+    }
+
+    /** Removes the records of other pages, and returns their values; undefined while the user is not known. */
+    take(): Kept[] | undefined {
+        return this.#use((storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix) && key !== prefix + this.#id).flatMap((key) => {
+            const values = parse(storage.getItem(key));
+            storage.removeItem(key);
+            return values;
+        }));
+    }
+}

@@ -1,0 +1,74 @@
+import type { Container } from "../thalweg.js";
+import type { FormOptions, Problem } from "./options.js";
+import { pageOf, type Page } from "./page.js";
+import { BLOCKED, FAILED, INCOMPLETE } from "./problems.js";
+import { IncompleteObject, type Source } from "./sources.js";
+
+export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
+
+export function checkOptions(options: Pick<FormOptions, "container" | "part">): void {
+    if (typeof options?.container?.canEdit !== "function") {
+        throw invalidArgument(`container must be a Container, was ${String(options?.container)}`);
+    }
+    if (options.part !== undefined && !Object.hasOwn(options.container.initialObjects, options.part)) {
+        throw invalidArgument(`part must be an initial object of the option container, was ${options.part}`);
+    }
+}
+
+/* A subdirectory has no id, and the initial object of a typed view is that view. */
+function partOf(container: Container, structure: string): string | undefined {
+    return Object.entries(container.initialObjects as Record<string, { id?: string; structure?: { id?: string } }>)
+        .find(([, object]) => (object.structure ?? object).id === structure)?.[0];
+}
+
+/** The value that a form or a single field edits, and the rights to do so. */
+export abstract class Scope {
+    readonly container: Container;
+    readonly part: string | undefined;
+    readonly page: Page;
+
+    /**
+     * @param options its functions are read anew for each call
+     * @param outer the scope of the list, if the value is one of its rows
+     */
+    constructor(readonly source: Source, readonly options: Omit<FormOptions, "value">, outer?: Scope) {
+        this.container = outer?.container ?? options.container;
+        this.part = outer ? outer.part : options.part ?? partOf(this.container, source.structure);
+        this.page = pageOf(this.container);
+    }
+
+    /** Shows the present values and rights. */
+    abstract refresh(): void;
+
+    protected writable(): boolean {
+        const { container, part } = this;
+        return !container.disposed && !container.readOnly && (part === undefined || container.canEdit(part));
+    }
+
+    allows(name: string): boolean {
+        return this.writable() && this.options.editable?.(name, this.source.value) !== false;
+    }
+
+    /** Runs an edit of a field or a list, and returns why it has failed. */
+    attempt(name: string, edit: () => void): Problem | undefined {
+        if (!this.allows(name)) {
+            return BLOCKED;
+        }
+        try {
+            edit();
+            return undefined;
+        } catch (error) {
+            if (error instanceof IncompleteObject) {
+                return INCOMPLETE;
+            }
+            if (!this.source.removed()) {
+                console.error(`Thalweg could not save "${name}": ${error instanceof Error ? error.message : String(error)}`);
+            }
+            return FAILED;
+        }
+    }
+
+    describe(problem: Problem): string {
+        return this.options.describe?.(problem) || problem.reason;
+    }
+}

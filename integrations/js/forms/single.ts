@@ -1,0 +1,174 @@
+// One field for a control that a framework renders, such as those of component libraries.
+
+import { isObject } from "../internal/json.js";
+import { storeOf, type Store } from "../stores/store.js";
+import { Field, snapshot } from "./field.js";
+import { activeElement, type Visit } from "./focus.js";
+import type { BoundField, FieldOptions } from "./options.js";
+import { checkOptions, invalidArgument, Scope } from "./scope.js";
+import { isNode, valueSource, type Slot } from "./sources.js";
+import { isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
+
+/** What a component shows of a field. */
+export type FieldState = Omit<BoundField, "setValue" | "onFocus">;
+
+/* A control must not replace a handle or a node by its value. */
+function fits(slot: Slot | undefined): boolean {
+    const value = slot?.get();
+    return slot?.type !== "handle" && (isNode(value) ? Array.isArray(value) : !isObject(value) || value.type !== "__fluid_handle__");
+}
+
+/** Returns the input in which the user is typing, unless the present event is a choice, such as that of a suggested value. */
+function typingControl(): Control | undefined {
+    const active = activeElement() as HTMLInputElement | undefined;
+    const event = active?.ownerDocument.defaultView?.event;
+    const chosen = /click|mouse|pointer|touch/.test(event?.type ?? "") || (event as KeyboardEvent | undefined)?.key === "Enter";
+    return active && isTyping(active) && !active.readOnly && !chosen ? active : undefined;
+}
+
+class ValueField extends Field {
+    /* What the component has passed while the user was typing. */
+    input: unknown;
+    /* The input that it came from. */
+    control: Control | undefined;
+    editors: readonly string[] = [];
+    error = "";
+    #shown = "";
+
+    constructor(scope: Scope, name: string, private readonly changed: () => void) {
+        super(scope, name);
+    }
+
+    override get text(): string {
+        return typeof this.input === "string" ? this.input : this.control?.value ?? String(this.input ?? "");
+    }
+
+    override set text(text: string) {
+        this.input = text;
+    }
+
+    focus(): void {
+        const active = activeElement();
+        if (active) {
+            this.enter(active);
+        }
+    }
+
+    protected override enter(element: HTMLElement): Visit | undefined {
+        const visit = super.enter(element);
+        if (visit) {
+            element.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
+        }
+        return visit;
+    }
+
+    set(value: unknown): void {
+        const control = Array.isArray(value) || typeof value === "boolean" ? undefined : typingControl();
+        [this.input, this.control] = [value, control];
+        if (control) {
+            this.enter(control);
+            this.type();
+        } else {
+            this.choose((slot) => parseValue(value, undefined, slot));
+        }
+    }
+
+    protected override parse(slot: Slot): Parsed | undefined {
+        const { input, control } = this;
+        // An incomplete date or number has the same value as an empty control.
+        const incomplete = control?.validity.badInput === true && (input ?? "") === "";
+        return input === this.#shown && !incomplete && !(control && isDate(control) && control.value !== input) ? undefined : parseValue(input, control, slot);
+    }
+
+    protected override accepts(slot: Slot | undefined): boolean {
+        return fits(slot);
+    }
+
+    protected override showStored(slot: Slot): void {
+        this.#shown = textOf(this.control, slot);
+    }
+
+    protected override showState(_: boolean, error: string): void {
+        this.error = error;
+        this.changed();
+    }
+
+    override setEditors(names: readonly string[]): void {
+        this.editors = names;
+        this.changed();
+    }
+}
+
+/** The binding of one field. It is active while its store has a listener. */
+export class SingleField extends Scope {
+    readonly store: Store<FieldState>;
+    readonly #name: string;
+    readonly #listeners = new Set<() => void>();
+    #field: ValueField | undefined;
+    #unwatch: (() => void) | undefined;
+
+    /** @param options its functions are read anew for each call */
+    constructor(options: FieldOptions) {
+        checkOptions(options);
+        super(valueSource(options.value, options.formats), options);
+        this.#name = options.name;
+        if (typeof options.name !== "string" || !this.source.slot(options.name)) {
+            throw invalidArgument(`name must be a field of the node, was ${String(options.name)}`);
+        }
+        this.store = storeOf((listener) => this.#subscribe(() => listener()), () => this.#read());
+    }
+
+    /** Passes on a value of the control. */
+    readonly setValue = (value: unknown): void => this.#field?.set(value);
+
+    readonly onFocus = (): void => this.#field?.focus();
+
+    override refresh(): void {
+        this.#field?.refresh();
+    }
+
+    #read(): FieldState {
+        const [field, slot] = [this.#field, this.source.slot(this.#name)];
+        return {
+            value: field?.typed ? field.input : snapshot(slot?.get()),
+            text: field?.typed ? field.text : slot ? textOf(field?.control, slot) : "",
+            error: field?.error || undefined,
+            editors: field?.editors ?? [],
+            disabled: !slot || slot.fixed === true || !fits(slot) || !this.allows(this.#name),
+        };
+    }
+
+    #subscribe(listener: () => void): () => void {
+        if (this.#listeners.add(listener).size === 1) {
+            if (!fits(this.source.slot(this.#name))) {
+                console.warn(`Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. Bind a SharedString with useInput.`);
+            }
+            const field = this.#field = new ValueField(this, this.#name, () => [...this.#listeners].forEach((each) => each()));
+            this.#unwatch = this.source.watch(() => field.refresh());
+            field.refresh();
+            this.page.add(field);
+            this.page.open(this);
+        }
+        return () => {
+            if (this.#listeners.delete(listener) && this.#listeners.size === 0) {
+                this.#unwatch?.();
+                this.#field?.close();
+                this.#field = undefined;
+                this.page.close(this);
+            }
+        };
+    }
+}
+
+/** Returns the previous binding with the functions of new options, or a new binding if they name another field. */
+export function fieldFor(options: FieldOptions | null | undefined, previous: SingleField | undefined): SingleField | undefined {
+    const before = previous?.options as FieldOptions | undefined;
+    if (!options) {
+        return undefined;
+    }
+    if (before && !before.editable === !options.editable && (["value", "container", "name", "part"] as const).every((name) => before[name] === options[name])) {
+        Object.assign(before, options);
+        return previous;
+    }
+    return new SingleField({ ...options });
+}

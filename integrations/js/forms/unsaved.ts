@@ -1,0 +1,229 @@
+// Looks after the values that a user has entered and that the document lacks, also when the page is hidden or ends.
+
+import { all, type Unsubscribe } from "../stores/store.js";
+import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
+import type { Container } from "../thalweg.js";
+import type { Field, Interrupted } from "./field.js";
+import { hasStore, KeptValues, type Kept } from "./kept.js";
+import { UNFINISHED } from "./problems.js";
+
+export const isDraft = (container: Container): boolean => "merge" in container;
+
+/* Those whose container has bindings. */
+const active = new Set<Unsaved>();
+/*
+ * What users were typing in fields that have just been unbound. A framework binds a field again when its container is replaced,
+ * its row gets another parent or an effect runs twice, and that must neither lose nor send an unfinished value.
+ */
+const interrupted = new Map<Interrupted, { readonly owner: Unsaved; readonly write: () => boolean }>();
+
+/** The unsaved values of one container. */
+export class Unsaved {
+    readonly #typed = new Set<Field>();
+    /* The values of buttons that wait for the service. */
+    readonly #waiting = new Set<Kept>();
+    readonly #returned = new Map<Kept, ReturnedValue>();
+    #list: readonly ReturnedValue[] = [];
+    /* A draft exists only in memory. */
+    readonly #device: KeptValues | undefined;
+    #loaded = false;
+    #hidden = false;
+
+    /** @param fields the bound ones */
+    constructor(private readonly container: Container, private readonly fields: ReadonlySet<Field>) {
+        this.#device = isDraft(container) ? undefined : new KeptValues(container);
+        if (isDraft(container)) {
+            this.#writeBefore("merge");
+            this.#writeBefore("mergeIfUnchanged");
+        }
+    }
+
+    /* The compiled modules know nothing of forms, which keeps them small. */
+    #writeBefore(method: string): void {
+        const { container } = this;
+        const merge = Reflect.get(container, method) as () => Promise<number>;
+        Object.defineProperty(container, method, { configurable: true, writable: true, value: () => {
+            const lost = this.#endInterruptions();
+            [...this.#typed].forEach((field) => field.commit());
+            const name = container.disposed ? undefined : [...lost, ...this.#typed][0]?.name;
+            return name === undefined ? merge.call(container)
+                : Promise.reject(Object.assign(new Error(`the draft was not merged, because the value that the user has typed for "${name}" cannot be written`), { code: "state" }));
+        } });
+    }
+
+    /** Watches the page until the returned function is called. */
+    watch(): Unsubscribe {
+        const page = globalThis.document as Document | undefined;
+        const on = (target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown) => {
+            target?.addEventListener(type, listener);
+            return () => target?.removeEventListener(type, listener);
+        };
+        const setHidden = (hidden: boolean) => {
+            this.#hidden = hidden;
+            this.#keep();
+        };
+        let submit: Event | undefined;
+        active.add(this);
+        this.#hidden = page?.visibilityState === "hidden";
+        this.#load();
+        return all(
+            on(page?.defaultView, "submit", (event) => (submit = event)),
+            on(page?.defaultView, "beforeunload", (event) => {
+                if (this.#atRisk(submit?.defaultPrevented === false)) {
+                    event.preventDefault();
+                }
+                submit = undefined;
+            }),
+            on(page?.defaultView, "pagehide", () => {
+                this.#endInterruptions();
+                [...this.#typed].forEach((field) => field.ready && field.commit());
+                setHidden(true);
+            }),
+            on(page?.defaultView, "pageshow", () => setHidden(page?.visibilityState === "hidden")),
+            on(page, "visibilitychange", () => setHidden(page?.visibilityState === "hidden")),
+            this.container.audience.on("*", () => this.#load()),
+            this.container.on("connected", () => this.#load()),
+            () => {
+                active.delete(this);
+                queueMicrotask(() => this.#handOver());
+            },
+        );
+    }
+
+    /* Without a store, nothing tells whether an edit of a page that ends will arrive. A submitted form has only just made its last. */
+    #atRisk(submitted: boolean): boolean {
+        const { container } = this;
+        if (isDraft(container)) {
+            return !container.disposed && (container.dirty || this.#typed.size > 0);
+        }
+        return this.#waiting.size > 0 || (hasStore(container) ? [...this.#typed].some((field) => !field.ready)
+            : this.#typed.size > 0 || container.dirty && !(submitted && container.connectionState === "connected"));
+    }
+
+    #load(): void {
+        const values = this.#loaded ? undefined : this.#device?.take();
+        this.#loaded ||= values !== undefined;
+        values?.forEach((value) => this.giveBack(value));
+    }
+
+    #keep(): void {
+        const typed = this.#hidden ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting] : [];
+        this.#device?.write([...typed, ...this.#returned.keys()]);
+    }
+
+    #publish(): void {
+        const unsaved = this.#typed.size + this.#waiting.size > 0 || [...interrupted.values()].some(({ owner }) => owner === this);
+        typedValuesOf(this.container).set(unsaved, this.#list);
+    }
+
+    /** Call it when the state of a field may have changed. */
+    track(field: Field): void {
+        if (field.typed ? this.#typed.add(field) : this.#typed.delete(field)) {
+            if (this.#hidden) {
+                this.#keep();
+            }
+            this.#publish();
+        }
+    }
+
+    /** Returns the valid value that the user has entered for a field of a node, if it is not written yet. */
+    entered(node: unknown, name: string): { readonly value: unknown } | undefined {
+        return [...this.#typed].find((field) => field.scope.source.value === node && field.name === name)?.entered();
+    }
+
+    /** Returns the fields with a typed value whose control is inside an element, or belongs to it as a form. */
+    typedIn(root: Element): Field[] {
+        return [...this.#typed].filter(({ element }) => element && (root.contains(element) || (element as HTMLInputElement).form === root));
+    }
+
+    /** Counts a value as unsaved until the returned function is called. */
+    wait(value: Kept): Unsubscribe {
+        const changed = () => (this.#keep(), this.#publish());
+        this.#waiting.add(value);
+        changed();
+        return () => this.#waiting.delete(value) && changed();
+    }
+
+    /* Whether both are for the same document, as a container and its replacement are. */
+    #continues(other: Unsaved): boolean {
+        return other === this || other.container.disposed && this.#device !== undefined && other.#device !== undefined && other.container.id === this.container.id;
+    }
+
+    /** Gives a new field the value that was typed for it. */
+    offer(field: Field): void {
+        const key = interrupted.size + this.#returned.size > 0 ? field.key() : null;
+        for (const [value, { owner }] of interrupted) {
+            if (value.key === key && this.#continues(owner) && field.resume(value)) {
+                interrupted.delete(value);
+                owner.#publish();
+            }
+        }
+        for (const value of this.#returned.keys()) {
+            if (value.key === key && this.#putBack(value, field)) {
+                this.#dismiss(value);
+            }
+        }
+    }
+
+    #putBack(value: Kept, field: Field): boolean {
+        return value.context === field.context() && field.resume({ ...value, element: undefined, problem: UNFINISHED });
+    }
+
+    /**
+     * Offers a value to the next binding of its field, and writes or returns it if there is none in this turn.
+     *
+     * @param write returns whether it has succeeded
+     */
+    interrupt(value: Interrupted, write: () => boolean): void {
+        interrupted.set(value, { owner: this, write });
+        queueMicrotask(() => this.#endInterruptions());
+    }
+
+    /* Returns the values that could not be written. */
+    #endInterruptions(): Kept[] {
+        const lost: Kept[] = [];
+        for (const [value, { owner, write }] of interrupted) {
+            // The next binding can also begin before the previous one ends.
+            const taken = () => [...active].some((each) => each.#continues(this) && [...each.fields].some((field) => field.key() === value.key && field.resume(value)));
+            if (owner === this && interrupted.delete(value) && !taken() && !write()) {
+                lost.push(value);
+            }
+        }
+        // Closing a draft discards its values.
+        if (this.#device || !this.container.disposed) {
+            lost.forEach((value) => this.giveBack(value));
+        }
+        this.#publish();
+        return lost;
+    }
+
+    /** Returns a value to its author: in its control if there is one, and otherwise in the status. */
+    giveBack({ name, text, key, context }: Kept): void {
+        const value = { name, text, key, context };
+        if (text.trim() !== "" && !(key !== undefined && [...this.fields].some((field) => field.key() === key && this.#putBack(value, field)))) {
+            this.#returned.set(value, { name, text, dismiss: () => this.#dismiss(value) });
+            this.#returnedChanged();
+            this.#handOver();
+        }
+    }
+
+    #handOver(): void {
+        const successor = active.has(this) ? undefined : [...active].find((each) => each.#continues(this));
+        for (const value of successor ? [...this.#returned.keys()] : []) {
+            this.#dismiss(value);
+            successor!.giveBack(value);
+        }
+    }
+
+    #dismiss(value: Kept): void {
+        if (this.#returned.delete(value)) {
+            this.#returnedChanged();
+        }
+    }
+
+    #returnedChanged(): void {
+        this.#list = [...this.#returned.values()];
+        this.#keep();
+        this.#publish();
+    }
+}

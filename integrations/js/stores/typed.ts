@@ -1,0 +1,41 @@
+// What forms tell the status of a document. It is apart from them, so that a status needs no code of forms.
+
+import type { Unsubscribe } from "./store.js";
+
+/** A value that the user has entered, that is not in the document, and that no control shows any more. */
+export interface ReturnedValue {
+    /** The name of its field. */
+    readonly name: string;
+    readonly text: string;
+    /** Removes it from the list and from the device. */
+    readonly dismiss: () => void;
+}
+
+/** The values that the user has entered into the forms of a container, and that the document lacks. */
+export class TypedValues {
+    readonly #listeners = new Set<() => void>();
+    /** Whether a control shows one. */
+    unsaved = false;
+    returned: readonly ReturnedValue[] = [];
+
+    set(unsaved: boolean, returned: readonly ReturnedValue[]): void {
+        if (unsaved !== this.unsaved || returned !== this.returned) {
+            [this.unsaved, this.returned] = [unsaved, returned];
+            [...this.#listeners].forEach((listener) => listener());
+        }
+    }
+
+    subscribe(listener: () => void): Unsubscribe {
+        const own = () => listener();
+        this.#listeners.add(own);
+        return () => void this.#listeners.delete(own);
+    }
+}
+
+const values = new WeakMap<object, TypedValues>();
+
+export function typedValuesOf(document: object): TypedValues {
+    const found = values.get(document) ?? new TypedValues();
+    values.set(document, found);
+    return found;
+}
