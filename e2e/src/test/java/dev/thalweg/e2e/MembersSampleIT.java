@@ -75,6 +75,7 @@ class MembersSampleIT {
         Samples.deleteData("members");
         browser.expect("401.* at .*/api/accounts/me");
         browser.expect("404.* at .*/commits"); // The first member creates the document.
+        browser.expect("409.* at .*/documents/acme"); // Two members can try that at once.
         browser.expect("ERR_CONNECTION_REFUSED"); // The service ends before the pages do.
         try (ChildProcess sample = Samples.run("members",
                 List.of("--port", Integer.toString(ChildProcess.freePort())))) {
