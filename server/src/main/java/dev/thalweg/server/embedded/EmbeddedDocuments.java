@@ -16,6 +16,7 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.internal.ProgramAccess;
 import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.StoredDocuments;
+import dev.thalweg.server.http.internal.rest.AuditLog;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Refusal;
@@ -134,7 +135,9 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         request(request.waits() ? Management.WAITING : threads, grant, ofFeed ? "" : target, timers, outcome, () -> {
             grant.require(Scopes.MANAGE);
             try {
-                return management.answer(request, grant.access().tenantId(), target, arguments);
+                String tenant = grant.access().tenantId();
+                return AuditLog.perform(request, new DocumentKey(tenant, target), grant.access().user(), arguments,
+                        () -> management.answer(request, tenant, target, arguments));
             } catch (Refusal e) {
                 throw new RestException(e.status(), String.valueOf(e.getMessage()));
             } catch (RejectedExecutionException e) {

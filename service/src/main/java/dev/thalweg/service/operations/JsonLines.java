@@ -4,6 +4,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.event.KeyValuePair;
 
@@ -17,8 +19,8 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
     @Override
     public byte[] encode(ILoggingEvent event) {
         JsonObject.Builder line = JsonObject.builder().put("time", event.getInstant().toString())
-                .put("level", event.getLevel().toString()).put("logger", event.getLoggerName())
-                .put("message", event.getFormattedMessage());
+                .put("level", event.getLevel().toString()).put("logger", event.getLoggerName());
+        putMessage(event, line);
         if (event.getKeyValuePairs() != null) {
             for (KeyValuePair pair : event.getKeyValuePairs()) {
                 line.put(pair.key, String.valueOf(pair.value));
@@ -28,6 +30,26 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
             line.put("error", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
         return (line.build().toJson() + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /* The library logs through System.Logger, which has no key-value pairs. Its audit entries end with a JSON object. */
+    private static void putMessage(ILoggingEvent event, JsonObject.Builder line) {
+        String message = event.getFormattedMessage();
+        int start = event.getLoggerName().equals(Logs.AUDIT) && event.getKeyValuePairs() == null
+                ? message.indexOf(" {")
+                : -1;
+        try {
+            if (start >= 0 && JsonValue.parse(message.substring(start)) instanceof JsonObject details) {
+                line.put("message", message.substring(0, start));
+                for (int i = 0; i < details.size(); i++) {
+                    line.put(details.name(i), details.value(i));
+                }
+                return;
+            }
+        } catch (ProtocolException e) {
+            // It is another message, and stays whole.
+        }
+        line.put("message", message);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class Logs {
         JSON
     }
 
-    private static final String AUDIT = "audit";
+    static final String AUDIT = "audit";
 
     private Logs() {}
 

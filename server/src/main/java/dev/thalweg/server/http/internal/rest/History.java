@@ -77,6 +77,11 @@ public final class History {
     public JsonObject answer(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
             throws Refusal, ProtocolException, StoreException {
         RestAccess.requireScopes(HistoryRoutes.permission(request), caller);
+        return AuditLog.perform(request, key, caller.user(), arguments, () -> perform(request, key, caller, arguments));
+    }
+
+    private JsonObject perform(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
+            throws Refusal, ProtocolException, StoreException {
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
         try {
             return switch (request) {

@@ -7,6 +7,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Permission;
+import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
@@ -22,9 +23,9 @@ final class HistoryRoutes {
         RouteTable<HistoryRequest> table = new RouteTable<>(Permission.DOCUMENT_READER, Permission.DOCUMENT_WRITER,
                 Permission.DOCUMENT_EDITOR, Permission.MANAGING_TOKEN);
         for (HistoryRequest request : HistoryRequest.values()) {
-            table.add(request.method(), "/deltas/{tenant}/{document}/history" + request.path()
+            table.add(new Route(request.method(), "/deltas/{tenant}/{document}/history" + request.path()
                     + (request.path().endsWith("/") ? "{" + HistoryRequest.VERSION + "}" : ""), permission(request),
-                    request);
+                    AuditLog.action(request) != null), request);
         }
         return table;
     }

@@ -4,9 +4,12 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Permission;
+import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import java.util.List;
 
@@ -19,21 +22,24 @@ final class ManagementRoutes {
     private static RouteTable<ManagementRequest> table() {
         RouteTable<ManagementRequest> table = new RouteTable<>(Permission.MANAGING_TOKEN);
         for (ManagementRequest request : ManagementRequest.values()) {
-            table.add(request.method(), request.path(), Permission.MANAGING_TOKEN, request);
+            table.add(new Route(request.method(), request.path(), Permission.MANAGING_TOKEN,
+                    AuditLog.action(request) != null), request);
         }
         return table;
     }
 
     /** Responds to a request whose token has been checked. */
-    static RestResponse answer(Management management, RestRequest request, Match<ManagementRequest> match)
-            throws Refusal, ProtocolException, StoreException {
+    static RestResponse answer(Management management, RestRequest request, Match<ManagementRequest> match,
+            TokenClaims caller) throws Refusal, ProtocolException, StoreException {
         String target = match.parameters().getOrDefault("document", match.parameters().getOrDefault("name", ""));
         if (match.handler() == ManagementRequest.LOCK) {
             LockArguments.requireNoneIn(request.query().keySet());
         }
         JsonObject arguments = request.method().equals("GET") ? query(request)
                 : request.body().isBlank() ? JsonObject.EMPTY : request.json();
-        return RestResponse.ok(management.answer(match.handler(), match.parameter("tenant"), target, arguments));
+        String tenant = match.parameter("tenant");
+        return RestResponse.ok(AuditLog.perform(match.handler(), new DocumentKey(tenant, target), caller.user(),
+                arguments, () -> management.answer(match.handler(), tenant, target, arguments)));
     }
 
     private static JsonObject query(RestRequest request) throws ProtocolException {

@@ -123,8 +123,7 @@ public final class RestRoutes {
         try {
             Management manager = management;
             if (managing != null && manager != null) {
-                var unused = access.check(request, managing);
-                return ManagementRoutes.answer(manager, request, managing);
+                return ManagementRoutes.answer(manager, request, managing, access.check(request, managing));
             }
             if (past != null && manager != null) {
                 return HistoryRoutes.answer(manager.history(), request, past, access.check(request, past));

@@ -1,0 +1,106 @@
+package dev.thalweg.server.http.internal.rest;
+
+import dev.thalweg.history.internal.Authors;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the requests with the scope {@code doc:manage} that change something, so that an operator can repeat them after
+ * restoring a backup. An entry is a message of the logger {@code audit}: the action, a space and a JSON object.
+ */
+public final class AuditLog {
+    /** Performs a request. */
+    @FunctionalInterface
+    public interface Request {
+        /** Returns the response. */
+        JsonObject run() throws Refusal, ProtocolException, StoreException;
+    }
+
+    private static final System.Logger LOG = System.getLogger("audit");
+    /* The other members of a request are not recorded, such as the name of a version or a user. */
+    private static final List<String> ARGUMENTS = List.of("sequenceNumber", "except", "id", "newId",
+            HistoryRequest.VERSION);
+
+    private AuditLog() {}
+
+    /** Returns the name under which a request is recorded, or null if it is not. */
+    static @Nullable String action(ManagementRequest request) {
+        return switch (request) {
+            case LOCK -> "lock";
+            case UNLOCK -> "unlock";
+            case DELETE -> "delete";
+            case REPLACE_USER -> "replace user";
+            case LIST, EDITS, POLL_FEED, DELETE_FEED -> null;
+        };
+    }
+
+    /** Returns the name under which a request is recorded, or null if it is not. */
+    static @Nullable String action(HistoryRequest request) {
+        return switch (request) {
+            case ERASE -> "erase";
+            case DELETE_VERSION -> "delete version";
+            case RENAME_VERSION -> "rename version";
+            case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS, SAVE_VERSION, RESTORE -> null;
+        };
+    }
+
+    /**
+     * Performs a request, and records it if it changes something.
+     *
+     * @param key has an empty id if the request is for no document
+     * @param user the claim of the caller
+     */
+    public static JsonObject perform(ManagementRequest kind, DocumentKey key, JsonObject user, JsonObject arguments,
+            Request request) throws Refusal, ProtocolException, StoreException {
+        return perform(action(kind), key, user, arguments, request);
+    }
+
+    /** Does the same for a request about the history. */
+    static JsonObject perform(HistoryRequest kind, DocumentKey key, JsonObject user, JsonObject arguments,
+            Request request) throws Refusal, ProtocolException, StoreException {
+        return perform(action(kind), key, user, arguments, request);
+    }
+
+    private static JsonObject perform(@Nullable String action, DocumentKey key, JsonObject user, JsonObject arguments,
+            Request request) throws Refusal, ProtocolException, StoreException {
+        if (action == null) {
+            return request.run();
+        }
+        JsonObject.Builder entry = JsonObject.builder().put("actor", Authors.user(user).string("id"))
+                .put("tenant", key.tenantId())
+                .putIfPresent("document", key.documentId().isEmpty() ? null : key.documentId());
+        for (String name : ARGUMENTS) {
+            entry.putIfPresent(name, arguments.get(name));
+        }
+        JsonObject response;
+        try {
+            response = request.run();
+        } catch (Refusal e) {
+            if (e.status() >= 500) {
+                failed(action, entry);
+            }
+            throw e;
+        } catch (StoreException | RuntimeException e) {
+            failed(action, entry);
+            throw e;
+        }
+        write(action, entry.putIfPresent("oldest", response.get("oldest")));
+        return response;
+    }
+
+    /* It may have taken effect, and a repeated deletion then finds nothing to record. */
+    private static void failed(String action, JsonObject.Builder entry) {
+        write(action, entry.put("failed", JsonValue.of(true)));
+    }
+
+    private static void write(String action, JsonObject.Builder entry) {
+        LOG.log(System.Logger.Level.INFO, action + " " + entry.build().toJson());
+    }
+}
