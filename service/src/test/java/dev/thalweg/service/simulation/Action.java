@@ -44,14 +44,14 @@ enum Action {
     CLOSE_BOARD(Feature.RULES, 1, (world, slot, random) -> world.setClosed(true)),
     REOPEN_BOARD(Feature.RULES, 2, (world, slot, random) -> world.setClosed(false)),
     LOCK(Feature.LOCKS, 1, (world, slot, random) -> world.backend.lock(random)),
-    UNLOCK(Feature.LOCKS, 2, (world, slot, random) -> world.backend.unlock()),
+    UNLOCK(Feature.LOCKS, 4, (world, slot, random) -> world.backend.unlock()),
     DEPLOY(Feature.RELEASES, 2, (world, slot, random) -> world.deploy(random)),
-    MIGRATE(Feature.MIGRATIONS, 1, (world, slot, random) -> world.backend.migrate(random)),
+    MIGRATE(Feature.MIGRATIONS, 1, (world, slot, random) -> world.jobs.migrate(slot, random)),
     RESTORE(Feature.RESTORES, 3, (world, slot, random) -> world.backend.restore(world.user(slot), random)),
     SAVE_VERSION(Feature.VERSIONS, 1, (world, slot, random) -> world.backend.saveVersion(random)),
     OPEN_AT(Feature.VERSIONS, 1, (world, slot, random) -> world.backend.openAt(random)),
     ERASE(Feature.ERASURE, 1, (world, slot, random) -> world.backend.erase(random)),
-    WAIT_A_DAY(Feature.RETENTION, 1, (world, slot, random) -> world.expire(random)),
+    WAIT_A_DAY(Feature.RETENTION, 1, (world, slot, random) -> world.expire(25 * Node.RETENTION, random)),
     CLEAN(Feature.RETENTION, 1, (world, slot, random) -> world.backend.clean()),
     EVICT(Feature.REPLICAS, 2, Action::evict),
     SUMMARIZE(Feature.REPLICAS, 2, Action::summarize),
@@ -59,7 +59,7 @@ enum Action {
     CRASH_SERVICE_AT_WRITE(Feature.RESTARTS, 1, (world, slot, random) -> plan(world.database.faults, true, random)),
     FAIL_SERVICE_WRITE(Feature.FAILED_WRITES, 2, (world, slot, random) -> plan(world.database.faults, false, random)),
     FAIL_DEVICE_WRITE(Feature.FAILED_WRITES, 1, (world, slot, random) -> plan(world.tab(slot).faults, false, random)),
-    PROJECT(Feature.PROJECTIONS, 2, (world, slot, random) -> world.backend.project()),
+    PROJECT(Feature.PROJECTIONS, 2, (world, slot, random) -> world.jobs.project(slot, random)),
     EDIT_DRAFT(Feature.DRAFTS, 7, (world, slot, random) -> world.drafts.edit(slot, random)),
     MERGE_DRAFT(Feature.DRAFTS, 5, (world, slot, random) -> world.drafts.merge(slot, random)),
     DISCARD_DRAFT(Feature.DRAFTS, 1, (world, slot, random) -> world.drafts.discard(slot)),
@@ -69,7 +69,18 @@ enum Action {
     MAKE_REVIEWER(Feature.SUGGESTIONS, 1, (world, slot, random) -> world.changeRole(world.user(slot), Role.REVIEWER)),
     REVIEW_DRAFT(Feature.DRAFTS, 2, (world, slot, random) -> world.drafts.edit(slot, random,
             tab -> random.nextBoolean() && Suggesting.decide(world, tab, random)
-                    || Suggesting.suggest(world, tab, random)));
+                    || Suggesting.suggest(world, tab, random))),
+    TOGGLE_STATUS(Feature.CARDS, 1, edit(Edits::toggleStatus)),
+    INVALID_EDIT(Feature.RULES, 1, edit(Edits::invalid)),
+    ADD_MATRIX_COLUMN(Feature.MATRIX, 1, edit(Edits::addMatrixColumn)),
+    REMOVE_MATRIX_COLUMN(Feature.MATRIX, 1, edit(Edits::removeMatrixColumn)),
+    INCREMENT(Feature.COUNTERS, 4, edit(Edits::increment)),
+    SLIP(Feature.UNDO, 2, (world, slot, random) -> Incidents.slip(world, world.tab(slot), random)),
+    COPY_STORE(Feature.TABS, 1, (world, slot, random) -> world.copyStore(slot)),
+    LOCK_IN_ROUND(Feature.LOCKS, 1, Incidents::lockInRound),
+    FAIL_AND_CRASH(Feature.FAILED_WRITES, 1, Incidents::failAndCrash),
+    CRASH_AT_TAKEOVER(Feature.CRASHES, 1, Incidents::crashAtTakeover),
+    WAIT_MINUTES(Feature.RETENTION, 1, (world, slot, random) -> world.expire(Node.RETENTION * 2 / 5, random));
     // @formatter:on
 
     @FunctionalInterface

@@ -1,9 +1,5 @@
 package dev.thalweg.service.simulation;
 
-import dev.thalweg.container.ConnectionState;
-import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Replay;
@@ -15,9 +11,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
-import dev.thalweg.protocol.internal.MigrationClients;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.rest.RestoreRequests;
@@ -35,6 +29,8 @@ final class Backend {
     private static final int GONE = 410;
 
     final User user = new User(World.BACKEND, Role.MANAGER);
+    /** Whether a lock has been requested since the last unlocking. */
+    boolean mayBeLocked;
 
     private final World world;
     private final Oracle oracle;
@@ -43,16 +39,12 @@ final class Backend {
     private final DocumentVersions history;
     /* The points of the named versions. */
     private final List<Integer> versions = new ArrayList<>();
-    private final List<JsonValue> handled = new ArrayList<>();
-    private View projected;
-    private boolean projecting;
-    private boolean expired;
 
     Backend(World world) {
         this.world = world;
         oracle = world.oracle;
         program = world.scheduler.start();
-        link = new Link(world, program, user, null);
+        link = new Link(world, program, user, null, null);
         history = new DocumentVersions(world.services(link, program), Node.KEY.documentId());
     }
 
@@ -60,17 +52,18 @@ final class Backend {
         return (int) ((JsonNumber) object.get(name)).value();
     }
 
-    private <T> Outcome<T> call(String name, Consumer<T> next) {
-        return world.call(name, program, next, failure -> expected(name, failure));
+    private <T> Outcome<T> call(String name, int point, Consumer<T> next) {
+        return world.call(name, program, next, failure -> expected(name, point, failure));
     }
 
-    private void expected(String name, Failure failure) {
-        oracle.require(failure.retryable() || expired && (failure.code() == GONE || failure.code() == 404),
-                Invariant.ENDS, () -> name + " fails: " + failure);
+    private void expected(String name, int point, Failure failure) {
+        oracle.require(
+                failure.retryable() || oracle.kept.mayLack(point) && (failure.code() == GONE || failure.code() == 404),
+                Invariant.HISTORY_IS_KEPT, () -> name + " fails: " + failure);
     }
 
-    /* Returns null after a temporary failure. */
-    private JsonObject manage(ManagementRequest request, String target, JsonObject arguments) {
+    /** Returns null after a temporary failure. */
+    JsonObject manage(ManagementRequest request, String target, JsonObject arguments) {
         try {
             return world.node.management.answer(request, Node.KEY.tenantId(), target, arguments);
         } catch (Refusal e) {
@@ -81,50 +74,39 @@ final class Backend {
         }
     }
 
-    // ---- locks and migrations
+    // ---- locks
 
     boolean lock(Random random) {
         List<String> except = random.nextBoolean() ? List.of() : List.of(Board.COMMENTS);
         oracle.lockExcept = null;
-        oracle.everLocked = true;
+        mayBeLocked = true;
         JsonObject result = manage(ManagementRequest.LOCK, Node.KEY.documentId(),
                 JsonObject.of("except", JsonArray.ofStrings(except)));
-        oracle.lockExcept = result == null ? null : except;
         world.note("the lock except " + except + " gives " + result);
-        return result != null;
-    }
-
-    boolean unlock() {
-        oracle.lockExcept = null;
-        return oracle.everLocked && manage(ManagementRequest.UNLOCK, Node.KEY.documentId(), JsonObject.EMPTY) != null;
-    }
-
-    /** Adds the missing parts and writes a field, also in a locked document. An attempt ends with its connection. */
-    boolean migrate(Random random) {
-        Tab tab = new Tab(world, "the migration", user, world.release);
-        ContainerServices services = world.services(tab.link, tab.program);
-        Client usual = services.client();
-        tab.open(services.withClient(new Client(usual.mode(), false, MigrationClients.OF_LOCKED, usual.environment(),
-                usual.user(), usual.scopes())), false);
-        boolean edits = world.scheduler.until(
-                () -> tab.isOpen() && tab.container.connectionState() == ConnectionState.CONNECTED, 1000)
-                && Edits.make(world, tab, random, Edits::setField);
-        if (!edits) {
-            tab.kill();
+        if (result == null) {
             return false;
         }
-        tab.container.subscribe(event -> {
-            if (event instanceof ContainerEvent.Saved || event instanceof ContainerEvent.Nacked
-                    || event instanceof ContainerEvent.ConnectionChanged) {
-                tab.kill();
-            }
+        oracle.lockExcept = except;
+        oracle.operations.tailMap(number(result, "sequenceNumber") + 1).forEach((number, operation) -> {
+            View before = oracle.at(number - 1);
+            oracle.at(number).without(before).forEach(entry -> oracle.require(
+                    except.contains(entry.part()) || operation.author().role() == Role.MANAGER,
+                    Invariant.NOTHING_FORBIDDEN, () -> "the document has got after its lock " + entry));
         });
         return true;
     }
 
+    boolean unlock() {
+        oracle.lockExcept = null;
+        boolean unlocks = mayBeLocked
+                && manage(ManagementRequest.UNLOCK, Node.KEY.documentId(), JsonObject.EMPTY) != null;
+        mayBeLocked &= !unlocks;
+        return unlocks;
+    }
+
     // ---- the history
 
-    /* Mostly a recent one. Returns -1 for the moment between a doubled item and its repair. */
+    /* Mostly a recent one. Returns -1 for one with a doubled item. */
     int point(Random random) {
         List<Integer> points = random.nextInt(4) == 0 && !versions.isEmpty() ? versions : oracle.points();
         int point = points.get(Math.max(0, points.size() - 1 - random.nextInt(random.nextBoolean() ? 4 : 20)));
@@ -141,23 +123,28 @@ final class Backend {
         try {
             request = RestoreRequests.of(node.replicas, Node.KEY, point);
         } catch (HistoryException e) {
-            expected("a restore", Failure.permanent(e.status(), e.getMessage()));
+            expected("a restore", point, Failure.permanent(e.status(), e.getMessage()));
             return false;
         } catch (ProtocolException | StoreException e) {
             throw new Violation(e);
         }
         world.note(caller + " restores #" + point);
-        caller.editedParts.addAll(List.of(Board.TREE, Board.MAP));
-        Link own = new Link(world, node.threads, caller, new Oracle.Restore(point, world.head()));
+        Oracle.Restore restore = new Oracle.Restore(point);
+        Link own = new Link(world, node.threads, caller, null, restore);
         own.latency = 1 + random.nextInt(10);
         Restorer.run(world.services(own, node.threads).withClient(Replay.RESTORER), request, 20_000,
-                e -> oracle.report(new Violation(e)),
-                world.call("the restore", node.threads, result -> world.note("the restore gives " + result),
-                        failure -> {
-                            if (failure.code() != 403) {
-                                expected("a restore", failure);
-                            }
-                        }));
+                e -> oracle.report(new Violation(e)), world.call("the restore", node.threads, result -> {
+                    world.note("the restore gives " + result);
+                    oracle.restored(restore, number(result, "sequenceNumber"));
+                }, failure -> {
+                    if (failure.code() != 403) {
+                        expected("a restore", point, failure);
+                    } else {
+                        oracle.require(own.restricted || failure.message().equals(Board.REASON + "is closed")
+                                || failure.message().endsWith("removed for good") && oracle.kept.mayLack(point),
+                                Invariant.PERMITTED_IS_ACCEPTED, () -> "a restore was rejected: " + failure.message());
+                    }
+                }));
         return true;
     }
 
@@ -165,10 +152,10 @@ final class Backend {
         int point = Math.max(0, point(random));
         history.request(HistoryRequest.SAVE_VERSION,
                 JsonObject.builder().put("name", "Draft").put("sequenceNumber", point).build(),
-                call("saving a version", version -> {
+                call("saving a version", point, version -> {
                     world.note("a version has #" + point);
                     versions.add(point);
-                    link.summary(View.text(version.get("id")), call("reading a version", summary -> {
+                    link.summary(View.text(version.get("id")), call("reading a version", point, summary -> {
                         if (summary != null) {
                             oracle.requireOnly("a version", text(summary.tree()), point, point);
                         }
@@ -201,7 +188,7 @@ final class Backend {
         }, failure -> {
             oracle.require(failure.retryable() || !versions.contains(point), Invariant.NOTHING_VANISHES,
                     () -> "a named version does not open: " + failure);
-            expected("openAt", failure);
+            expected("openAt", point, failure);
         }));
     }
 
@@ -212,13 +199,13 @@ final class Backend {
 
     private void erase(int point) {
         int[] later = {-1};
-        expired = true;
-        oracle.collected = true;
+        oracle.kept.erasing = true;
         versions.removeIf(version -> version < point);
         boolean[] ended = {false};
         history.request(HistoryRequest.ERASE, JsonObject.of("sequenceNumber", JsonValue.of(point)),
                 world.call("the erasure", program, result -> {
                     ended[0] = true;
+                    erased(number(result, "oldest"));
                     world.note("the erasure before #" + point + " keeps #" + number(result, "oldest"));
                     oracle.requireOnly("the erased history", world.database.dump(),
                             Math.min(point, number(result, "oldest")), Integer.MAX_VALUE);
@@ -227,29 +214,41 @@ final class Backend {
                     if (failure.code() == CONFLICT) {
                         later[0] = Integer.parseInt(failure.message().replaceAll(".* ", ""));
                     } else {
-                        expected("the erasure", failure);
+                        expected("the erasure", point, failure);
+                        erased(world.head());
                     }
                 }));
         world.scheduler.until(() -> ended[0], 30_000);
+        oracle.kept.erasing = false;
         versions.removeIf(version -> version < point);
         if (later[0] >= 0) {
             erase(later[0]);
         }
     }
 
+    /* An erasure also collects what its point lacks. */
+    private void erased(int oldest) {
+        oracle.kept.erased(oldest);
+        oracle.items().forEach(item -> item.collectable |= item.lastPoint >= 0 || !item.arrived);
+    }
+
     // ---- background jobs
 
-    /** Lets a day pass without clients, in which the service collects what has no handle and deletes old operations. */
-    boolean expire() {
-        expired = true;
-        oracle.collected = true;
+    /** Lets time pass without clients, in which the service collects what has no handle and deletes old operations. */
+    boolean expire(long millis) {
         world.scheduler.advance(6000);
-        world.scheduler.skip(25 * Node.RETENTION);
+        world.scheduler.skip(millis);
+        oracle.kept.release(world.scheduler.now() - Node.RETENTION + World.PATIENCE_MILLIS);
         world.scheduler.advance(1);
         Node node = world.node;
-        node.run(document -> !document.hasWriters() && node.replicas.collection().appliesTo(Node.KEY)
-                && document.replica() != null ? node.replicas.collection().collect(document, world.scheduler.now())
-                        : null);
+        node.run(document -> {
+            if (!document.hasWriters() && node.replicas.collection().appliesTo(Node.KEY)
+                    && document.replica() != null) {
+                node.replicas.collection().collect(document, world.scheduler.now());
+                oracle.kept.collected(document.replica().container());
+            }
+            return true;
+        });
         world.scheduler.advance(10);
         return clean();
     }
@@ -262,52 +261,8 @@ final class Backend {
             return true;
         } catch (StoreException e) {
             return false;
+        } finally {
+            oracle.kept.cleaned(world.scheduler.now(), world.database, world.head());
         }
-    }
-
-    /** Polls the feed of changed documents once, and reads the document if it is due. */
-    boolean project() {
-        if (projecting) {
-            return false;
-        }
-        JsonObject page = manage(ManagementRequest.POLL_FEED, "table",
-                JsonObject.builder().put("consumer", "backend").put("handled", new JsonArray(handled)).build());
-        handled.clear();
-        for (JsonValue due : ((JsonArray) page.get("documents")).values()) {
-            JsonObject entry = (JsonObject) due;
-            JsonObject edits = manage(ManagementRequest.EDITS, Node.KEY.documentId(),
-                    JsonObject.of("created", entry.get("created"), "from", entry.get("sequenceNumber")));
-            JsonObject done = entry.with("created", edits.get("created")).with("sequenceNumber",
-                    edits.get("sequenceNumber"));
-            if (edits.get("edited").equals(JsonValue.of(true))) {
-                read(done);
-            } else {
-                handled.add(done);
-            }
-        }
-        return projecting;
-    }
-
-    private void read(JsonObject done) {
-        int release = world.release;
-        projecting = true;
-        history.openLatest(Board.type(release).schema(), world.<Container>call("the projection", program, container -> {
-            projecting = false;
-            projected = new View(container);
-            oracle.read("the projection", container.sequenceNumber(), projected);
-            if (projected.doubled.isEmpty()) {
-                Board.type(release).in(container).root().value();
-            }
-            container.dispose();
-            handled.add(done);
-        }, failure -> {
-            projecting = false;
-            expected("the projection", failure);
-        }));
-    }
-
-    /** Returns what the projection has written last. */
-    View projected() {
-        return projected;
     }
 }

@@ -2,8 +2,10 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -23,6 +25,7 @@ final class Board {
     static final String TREE = "board";
     static final String MATRIX = "table";
     static final String MAP = "fields";
+    static final String COUNTER = "votes";
     static final String COMMENTS = "comments";
     static final String NOTES = "notes";
     /** The fields of a card that hold an item. Each release has one more. */
@@ -31,12 +34,19 @@ final class Board {
     /** The start of the reasons that the application's rule gives. */
     static final String REASON = "The board ";
 
+    /** Its records differ only in their type. */
+    sealed interface Status {
+        record Open(int hours) implements Status {}
+
+        record Done(int hours) implements Status {}
+    }
+
     interface First {
         record Root(List<Column> columns) {}
 
         record Column(@Identifier String id, List<Card> cards) {}
 
-        record Card(@Identifier String id, String title, Handle text) {}
+        record Card(@Identifier String id, String title, Status status, Handle text) {}
     }
 
     interface Second {
@@ -44,7 +54,7 @@ final class Board {
 
         record Column(@Identifier String id, List<Card> cards) {}
 
-        record Card(@Identifier String id, String title, Handle text, Optional<String> label) {}
+        record Card(@Identifier String id, String title, Status status, Handle text, Optional<String> label) {}
     }
 
     interface Third {
@@ -52,12 +62,16 @@ final class Board {
 
         record Column(@Identifier String id, List<Card> cards) {}
 
-        record Card(@Identifier String id, String title, Handle text, Optional<String> label, Optional<String> due) {}
+        record Card(@Identifier String id, String title, Status status, Handle text, Optional<String> label,
+                Optional<String> due) {}
     }
 
     static final TreeType<First.Root> ROOT = TreeTypes.of("board", First.Root.class);
     static final TreeType<First.Column> COLUMN = TreeTypes.of("board", First.Column.class);
     static final TreeType<First.Card> CARD = TreeTypes.of("board", First.Card.class);
+    static final TreeType<Status> STATUS = TreeTypes.of("board", Status.class);
+    /** A number of hours that the schema of the tree allows, but not the type. */
+    static final double INVALID_HOURS = 0.5;
 
     private static final Pattern FORBIDDEN = Pattern.compile("\\bx\\d{3}\\b");
     private static final DocumentType<Comments> THREADS = DocumentType.of(parts -> Comments.in(parts, COMMENTS));
@@ -70,6 +84,7 @@ final class Board {
         return DocumentType.<TypedTree<?>>of(parts -> {
             parts.object(MATRIX, SharedMatrix.TYPE);
             parts.object(MAP, SharedMap.TYPE);
+            parts.object(COUNTER, SharedCounter.TYPE);
             if (release >= 2) {
                 Comments.in(parts, COMMENTS);
             }
@@ -83,6 +98,11 @@ final class Board {
     /** @param release from 1 */
     static DocumentType<TypedTree<?>> type(int release) {
         return TYPES.get(release - 1);
+    }
+
+    /** @param style that of a {@link View.Entry} */
+    static boolean isInvalid(JsonValue style) {
+        return style != null && View.text(style).contains(String.valueOf(INVALID_HOURS));
     }
 
     static Comments comments(Container container) {

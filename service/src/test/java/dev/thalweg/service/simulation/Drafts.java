@@ -1,25 +1,21 @@
 package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * The drafts of a run: one at a time for each tab. Each draft has a user of its own, so the oracle lets it remove only
- * what the draft itself has overwritten, removed or moved. Each method returns whether it did anything.
+ * The drafts of a run: one at a time for each tab. Each draft has a user of its own.
+ * Each method returns whether it did anything.
  */
 final class Drafts {
-    /** How the names of their users begin. */
-    static final String NAME = "draft";
-
     private static final List<Predicate<Edits>> EDITS = List.of(Edits::addCard, Edits::removeCard, Edits::moveCard,
             Edits::removeColumn, Edits::setField, Edits::setField, Edits::type, Edits::type, Edits::deleteWord,
             Edits::deleteBlock, Edits::addRow, Edits::removeRow, Edits::setCell, Edits::setKey, Edits::comment,
@@ -37,13 +33,14 @@ final class Drafts {
 
     /** Edits the draft of a tab, which is opened first if there is none. */
     boolean edit(int slot, Random random) {
-        return edit(slot, random, tab -> Edits.make(world, tab, random, EDITS.get(random.nextInt(EDITS.size()))));
+        return edit(slot, random, tab -> world.aimed && random.nextInt(4) == 0 ? Incidents.slip(world, tab, random)
+                : Edits.make(world, tab, random, EDITS.get(random.nextInt(EDITS.size()))));
     }
 
     /** Does the same with a given edit. */
     boolean edit(int slot, Random random, Predicate<Tab> edit) {
         if (current[slot] == null || current[slot].ended()) {
-            current[slot] = new Open(new User(NAME + all.size(), world.user(slot).role()), random);
+            current[slot] = new Open(new User("draft" + all.size(), world.user(slot).role()), random);
             all.add(current[slot]);
         }
         Open draft = current[slot];
@@ -98,13 +95,15 @@ final class Drafts {
 
         Open(User user, Random random) {
             tab = new Tab(world, user.name, user, world.release);
+            tab.isDraft = true;
+            int earlier = random.nextInt(3) == 0 ? world.backend.point(random) : -1;
+            int wanted = earlier < 0 ? world.head() : earlier;
             DocumentVersions versions = new DocumentVersions(world.services(tab.link, tab.program),
                     Node.KEY.documentId());
             Outcome<Mergeable> opened = world.call(tab + " opens", tab.program, this::opened, failure -> {
-                requireExpected(failure, failure.retryable() || oracle.collected);
+                requireExpected(failure, failure.retryable() || oracle.kept.mayLack(wanted));
                 tab.kill();
             });
-            int earlier = random.nextInt(3) == 0 ? world.backend.point(random) : -1;
             tab.program.turn(() -> {
                 if (earlier < 0) {
                     versions.draft(Board.type(tab.release).schema(), opened);
@@ -120,15 +119,8 @@ final class Drafts {
             point = container.sequenceNumber();
             openedAt = world.head();
             world.note(tab + " has #" + point);
-            tab.container = container;
-            tab.undo = Board.type(tab.release).recordEdits(container);
+            tab.show(container);
             container.onReturnedWork(work -> tab.user.returned.addAll(new View(work.document()).names()));
-            container.onRejectedEdit(edit -> oracle.rejected(tab.user, edit.reason(), ""));
-            container.subscribe(event -> {
-                if (event instanceof ContainerEvent.ListenerFailed failed) {
-                    oracle.report(new Violation(failed.failure()));
-                }
-            });
         }
 
         boolean ended() {
@@ -146,22 +138,22 @@ final class Drafts {
                     number -> merged(number, edited, ifUnchanged), failure -> failed(failure, edited, ifUnchanged)));
         }
 
-        private SortedMap<Integer, Integer> batches() {
-            return tab.user.operations.tailMap(openedAt + 1);
+        private List<Integer> batches() {
+            return oracle.operations.tailMap(openedAt + 1).entrySet().stream()
+                    .filter(operation -> operation.getValue().author().tab() == tab).map(Map.Entry::getKey).toList();
         }
 
         private void merged(int number, boolean edited, boolean ifUnchanged) {
             stored = true;
             tab.unsaved.clear();
             oracle.read("a merged draft", Math.max(number, tab.container.sequenceNumber()), new View(tab.container));
-            SortedMap<Integer, Integer> batches = batches();
+            tab.intents.requireStored(Math.max(number, tab.container.sequenceNumber()));
+            List<Integer> batches = batches();
             // The edits of a tree are made again if a change of its schema has overtaken them.
-            // What the draft must not have brought back is removed in another batch.
-            boolean repairs = oracle.restored || !tab.user.reverted.isEmpty();
-            int most = (world.release > 1 || world.pageRelease > 1 ? 2 : 1) + (repairs ? 1 : 0);
-            oracle.require(edited ? batches.size() <= most && batches.containsKey(number) : batches.isEmpty(),
+            int most = world.release > 1 || world.pageRelease > 1 ? 2 : 1;
+            oracle.require(edited ? batches.size() <= most && batches.contains(number) : batches.isEmpty(),
                     Invariant.NOTHING_DOUBLES, () -> "a merge has returned " + number + " and stored " + batches);
-            oracle.require(!ifUnchanged || !edited || batches.getOrDefault(number, 0) <= point,
+            oracle.require(!ifUnchanged || !edited || oracle.lastOperationBefore(number) <= point,
                     Invariant.NOTHING_FORBIDDEN, () -> "a conditional merge has followed another edit");
         }
 
@@ -169,14 +161,16 @@ final class Drafts {
             int code = failure.code();
             if (code == 0 && tab.container.disposed()) {
                 // The history was erased while the batch was on its way, or its repetition was rejected.
-                requireExpected(failure, oracle.collected || !batches().isEmpty());
+                requireExpected(failure, oracle.kept.mayLack(point - 1) || !batches().isEmpty());
                 stored = true;
                 tab.kill();
                 return;
             }
             requireNoBatch();
-            requireExpected(failure, code == 403 || code == 410 && oracle.collected
-                    || code == 409 && (ifUnchanged && oracle.lastOperation > point || tab.container.disposed()));
+            requireExpected(failure, code == 403 && (tab.link.restricted || !tab.link.refusals.isEmpty())
+                    || code == 410 && oracle.kept.mayLack(point - 1)
+                    || code == 409 && (ifUnchanged && oracle.operations.higherKey(point) != null
+                            || tab.container.disposed()));
             oracle.require(tab.container.disposed() || tab.container.dirty() || !edited || code == 409,
                     Invariant.NOTHING_VANISHES, () -> "a draft has lost its edits in a failed merge");
         }

@@ -2,6 +2,7 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.Segment;
@@ -14,17 +15,24 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** The edits that a user makes in one turn. Each method returns whether the document had a place for its edit. */
 final class Edits {
+    /* Names have three digits. */
+    private static final int MAX_ITEMS = 950;
     private static final List<Predicate<Edits>> IN_TRANSACTIONS = List.of(Edits::addCard, Edits::removeCard,
             Edits::moveCard, Edits::setField, Edits::setField, Edits::type, Edits::deleteWord, Edits::addRow,
             Edits::setCell, Edits::setKey, Edits::setKey);
+    private static final List<Predicate<Edits>> IN_AIMED_TRANSACTIONS = List.of(Edits::increment, Edits::toggleStatus,
+            Edits::addMatrixColumn, Edits::removeMatrixColumn, Edits::removeRow);
     private static final List<Predicate<Edits>> WITH_VALUES = List.of(Edits::addCard, Edits::setField, Edits::type,
             Edits::setCell, Edits::setKey);
 
@@ -39,68 +47,79 @@ final class Edits {
         }
     }
 
+    final Change change;
+    /** What the document must have afterwards. */
+    final Outline expected;
+
     private final World world;
     private final Tab tab;
     private final User user;
     private final Container container;
     private final Random random;
-    private final Set<String> created = new HashSet<>();
+    private final List<Oracle.Item> created = new ArrayList<>();
     private boolean forbidden;
-    private boolean reverts;
+    private boolean redoes;
+    private boolean isStep = true;
 
-    private Edits(World world, Tab tab, Random random) {
+    private Edits(World world, Tab tab, Random random, View before) {
         this.world = world;
         this.tab = tab;
         this.random = random;
         user = tab.user;
         container = tab.container;
+        change = tab.intents.begin(container, before);
+        expected = new Outline(before);
     }
 
-    /** Makes an edit in a turn of its own, and reports to the oracle what the user has seen it do. */
+    /** Makes an edit in a turn of its own, checks what the user sees it do, and reports that to the oracle. */
     static boolean make(World world, Tab tab, Random random, Predicate<Edits> edit) {
-        if (!tab.isOpen() || tab.container.readOnly()) {
+        if (!tab.isOpen() || tab.container.readOnly() || world.oracle.items().size() > MAX_ITEMS) {
             return false;
         }
         boolean[] made = {false};
         tab.program.turn(() -> {
-            Edits edits = new Edits(world, tab, random);
-            View before = tab.look();
+            tab.intents.settleIfSaved();
+            Edits edits = new Edits(world, tab, random, tab.look());
             made[0] = edit.test(edits);
-            if (made[0]) {
-                edits.record(before, new View(tab.container));
+            if (made[0] && edits.isStep) {
+                edits.record(new View(tab.container));
             }
         });
         return made[0];
     }
 
-    private void record(View before, View after) {
-        List<View.Entry> gone = before.without(after);
-        List<View.Entry> come = after.without(before);
-        world.note(tab + " adds " + come + ", removes " + gone);
-        gone.forEach(entry -> user.removed.add(entry.name()));
+    private void record(View after) {
+        View before = change.before;
+        world.note(tab + " adds " + after.without(before) + ", removes " + before.without(after));
+        if (change.reverts) {
+            tab.steps.reverted(change, after, redoes);
+        } else if (before.doubled.isEmpty()) {
+            String difference = expected.difference(after);
+            world.oracle.require(difference == null, Invariant.AS_INTENDED, () -> "an edit is wrong" + difference);
+        }
         // A transaction can overwrite its own values.
-        created.stream().filter(name -> !after.has(name)).forEach(user.removed::add);
-        for (List<View.Entry> entries : List.of(gone, come)) {
-            for (View.Entry entry : entries) {
-                user.changed.add(entry.name());
-                user.editedParts.add(entry.part());
-                if (reverts && entry.isValue()) {
-                    user.written.add(entry.place());
-                    user.reverted.add(entry.place());
-                }
-            }
+        created.forEach(item -> change.touched.add(item.name));
+        change.complete(after);
+        if (!change.reverts) {
+            tab.steps.edited(change);
         }
-        if (reverts) {
-            user.reverted.addAll(user.changed);
-        }
+        after.without(before).stream().map(entry -> world.oracle.item(entry.name())).filter(Objects::nonNull)
+                .forEach(tab.unsaved::add);
+        tab.intents.pending.add(change);
+        world.changes.add(change);
+        world.oracle.made(change);
     }
 
     /** Gives a new document two columns, cards, rows and values. */
     static void initialize(World world, Tab tab) {
         tab.container.object(Board.TREE, SharedTree.TYPE).initialize(Board.ROOT.schema(),
                 Board.ROOT.content(new Board.First.Root(List.of())));
-        tab.container.object(Board.MATRIX, SharedMatrix.TYPE).insertCols(0, 3);
-        Edits edits = new Edits(world, tab, new Random(1));
+        Edits edits = new Edits(world, tab, new Random(1), new View(tab.container));
+        edits.matrix().insertRows(0, 1);
+        edits.matrix().insertCols(0, 1);
+        edits.matrix().setCell(0, 0, JsonValue.of("names"));
+        edits.insertMatrixColumn(1);
+        edits.insertMatrixColumn(2);
         for (int i = 0; i < 2; i++) {
             edits.addColumn();
             edits.addCard();
@@ -110,109 +129,160 @@ final class Edits {
         }
     }
 
-    private String create(char kind, String place) {
+    /** Returns the name of a new item. */
+    String create(char kind, String place) {
         Oracle.Item item = world.oracle.create(forbidden && "wv".indexOf(kind) >= 0 ? 'x' : kind, user, place);
-        tab.unsaved.add(item);
-        created.add(item.name);
+        created.add(item);
         return item.name;
     }
 
+    private String insert(char kind, String place, int index) {
+        String name = create(kind, place);
+        expected.insert(place, index, name);
+        return name;
+    }
+
     private JsonValue value(String place) {
-        user.written.add(place);
-        return JsonValue.of(create('v', place));
+        String name = create('v', place);
+        change.writes.add(place);
+        expected.put(place, name);
+        return JsonValue.of(name);
     }
 
     private <T> T any(List<T> candidates) {
         return candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
     }
 
+    /** Returns a candidate, or null. An aimed step prefers what another page has just touched or removed. */
+    <T> T any(List<T> candidates, Function<T, String> name) {
+        Set<String> aim = world.aim(tab);
+        List<T> preferred = candidates.stream().filter(each -> aim.contains(name.apply(each))).toList();
+        return any(preferred.isEmpty() ? candidates : preferred);
+    }
+
     // ---- the tree
 
-    private TreeNode columns() {
+    private static TreeNode columns(Container container) {
         return container.object(Board.TREE, SharedTree.TYPE).root().get("columns");
     }
 
-    private List<TreeNode> cards() {
-        return columns().children().stream().flatMap(column -> column.get("cards").children().stream()).toList();
+    static List<TreeNode> cards(Container container) {
+        return columns(container).children().stream().flatMap(column -> column.get("cards").children().stream())
+                .toList();
     }
 
-    private static String id(TreeNode node) {
+    static String id(TreeNode node) {
         return View.text(node.value("id"));
     }
 
+    private TreeNode anyColumn() {
+        return any(columns(container).children(), Edits::id);
+    }
+
+    private TreeNode anyCard() {
+        return any(cards(container), Edits::id);
+    }
+
     boolean addColumn() {
-        columns().insert(random.nextInt(columns().size() + 1),
-                List.of(Board.COLUMN.content(new Board.First.Column(create('k', Board.TREE), List.of()))));
+        int index = random.nextInt(columns(container).size() + 1);
+        columns(container).insert(index,
+                List.of(Board.COLUMN.content(new Board.First.Column(insert('k', Board.TREE, index), List.of()))));
         return true;
     }
 
     boolean removeColumn() {
-        return columns().size() > 1 && remove(any(columns().children()));
+        return columns(container).size() > 1 && remove(anyColumn());
     }
 
     boolean addCard() {
-        TreeNode column = any(columns().children());
+        TreeNode column = anyColumn();
         if (column == null) {
             return addColumn();
         }
-        String card = create('c', id(column));
+        TreeNode cards = column.get("cards");
+        int index = random.nextInt(cards.size() + 1);
+        String card = insert('c', id(column), index);
         container.runTransaction(() -> {
             SharedString text = container.create(SharedString.TYPE);
-            insertBlock(text, 0, card);
-            TreeNode cards = column.get("cards");
-            cards.insert(random.nextInt(cards.size() + 1), List.of(Board.CARD
-                    .content(new Board.First.Card(card, View.text(value(card + "/title")), container.handle(text)))));
+            insertBlock(text, 0, card, 0);
+            cards.insert(index, List.of(Board.CARD.content(new Board.First.Card(card,
+                    View.text(value(card + "/title")), new Board.Status.Open(0), container.handle(text)))));
         });
         return true;
     }
 
     boolean removeCard() {
-        return remove(any(cards()));
+        return remove(anyCard());
     }
 
-    private static boolean remove(TreeNode node) {
+    private boolean remove(TreeNode node) {
         if (node != null) {
+            expected.remove(id(node));
+            change.removes.add(id(node));
             node.parent().remove(node.index(), node.index() + 1);
         }
         return node != null;
     }
 
     boolean moveCard() {
-        TreeNode card = any(cards());
+        TreeNode card = anyCard();
         Oracle.Item item = card == null ? null : world.oracle.item(id(card));
         if (item == null) {
             return false;
         }
-        TreeNode column = any(columns().children());
+        TreeNode column = anyColumn();
         world.note(tab + " moves " + item.name + " to " + id(column));
         item.places.add(id(column));
         tab.unsaved.add(item);
-        user.moved.add(item.name);
-        user.changed.add(item.name);
-        user.editedParts.add(Board.TREE);
+        change.moves.add(item.name);
         TreeNode cards = column.get("cards");
-        cards.move(random.nextInt(cards.size() + 1), card.parent(), card.index(), card.index() + 1);
+        int gap = random.nextInt(cards.size() + 1);
+        expected.move(item.name, id(column), gap);
+        cards.move(gap, card.parent(), card.index(), card.index() + 1);
         return true;
     }
 
     boolean setField() {
-        TreeNode card = any(cards());
+        TreeNode card = anyCard();
         if (card == null) {
             return false;
         }
         int field = container.transaction() == 0 ? random.nextInt(tab.release) : 0;
         if (field > 0) {
+            change.upgrades = true;
             Board.type(tab.release).in(container).upgradeSchema();
         }
         card.set(Board.FIELDS.get(field), TreeContent.of(value(id(card) + "/" + Board.FIELDS.get(field))));
         return true;
     }
 
+    /** Changes nothing but the type of a card's status. */
+    boolean toggleStatus() {
+        TreeNode card = anyCard();
+        if (card != null) {
+            change.touched.add(id(card));
+            card.set("status", Board.STATUS.content(card.get("status").type().endsWith("Open")
+                    ? new Board.Status.Done(0) : new Board.Status.Open(0)));
+        }
+        return card != null;
+    }
+
+    boolean invalid() {
+        TreeNode card = world.hasRules() ? anyCard() : null;
+        if (card != null) {
+            change.invalid = true;
+            change.touched.add(id(card));
+            card.set("status", new TreeContent.Fields(card.get("status").type(),
+                    Map.of("hours", TreeContent.of(JsonValue.of(Board.INVALID_HOURS)))));
+        }
+        return card != null;
+    }
+
     // ---- texts
 
     private List<Block> blocks() {
         List<Block> blocks = new ArrayList<>();
-        for (TreeNode card : cards()) {
+        for (TreeNode card : cards(container)) {
             SharedString text = View.string(container, Handle.read(card.value("text")));
             int position = 0;
             int start = 0;
@@ -234,58 +304,76 @@ final class Edits {
         return blocks;
     }
 
-    private void insertBlock(SharedString text, int position, String card) {
-        String block = create('b', card);
+    private Block anyBlock() {
+        return any(blocks(), Block::name);
+    }
+
+    private int indexOf(Block block) {
+        return expected.indexOf(block.card, block.name);
+    }
+
+    private void insertBlock(SharedString text, int position, String card, int index) {
+        String block = insert('b', card, index);
+        String word = create('w', block);
+        expected.insert(card, index + 1, word);
         text.insertMarker(position, 1,
                 JsonObject.of("$block", JsonValue.of("paragraph"), View.BLOCK, JsonValue.of(block)));
-        text.insertText(position + 1, create('w', block) + " \n");
+        text.insertText(position + 1, word + " \n");
     }
 
     boolean addBlock() {
-        Block next = any(blocks());
+        Block next = anyBlock();
         if (next != null) {
-            container.runTransaction(
-                    () -> insertBlock(next.text, random.nextBoolean() ? next.start : next.end + 1, next.card));
+            boolean before = random.nextBoolean();
+            container.runTransaction(() -> insertBlock(next.text, before ? next.start : next.end + 1, next.card,
+                    indexOf(next) + (before ? 0 : next.words() + 1)));
         }
         return next != null;
     }
 
     boolean deleteBlock() {
-        Block block = any(blocks());
+        Block block = anyBlock();
         if (block != null) {
+            expected.removeRange(block.card, indexOf(block), block.words() + 1);
             block.text.removeText(block.start, block.end + 1);
         }
         return block != null;
     }
 
     boolean type() {
-        Block block = any(blocks());
+        Block block = anyBlock();
         if (block != null) {
-            block.text.insertText(block.word(random.nextInt(block.words() + 1)), create('w', block.name) + " ");
+            int index = random.nextInt(block.words() + 1);
+            String word = create('w', block.name);
+            expected.insert(block.card, indexOf(block) + 1 + index, word);
+            block.text.insertText(block.word(index), word + " ");
         }
         return block != null;
     }
 
     boolean deleteWord() {
-        Block block = any(blocks());
+        Block block = anyBlock();
         if (block == null || block.words() == 0) {
             return false;
         }
-        int start = block.word(random.nextInt(block.words()));
-        block.text.removeText(start, start + View.WORD);
+        int index = random.nextInt(block.words());
+        expected.removeRange(block.card, indexOf(block) + 1 + index, 1);
+        block.text.removeText(block.word(index), block.word(index) + View.WORD);
         return true;
     }
 
     boolean comment() {
-        Block block = any(blocks());
+        Block block = anyBlock();
         if (tab.release < 2 || !container.canEdit(Board.COMMENTS) || block == null || block.words() == 0) {
             return false;
         }
         int start = block.word(random.nextInt(block.words()));
         int end = start + View.WORD - 1;
+        String name = create('n', block.text.getText(start, end));
+        expected.put(name, name);
+        change.context.addAll(List.of(block.card, block.name));
         container.runTransaction(() -> {
-            Board.comments(container).add(block.text, start, end, new Author(user.name, user.name),
-                    create('n', block.text.getText(start, end)));
+            Board.comments(container).add(block.text, start, end, new Author(user.name, user.name), name);
         });
         return true;
     }
@@ -296,36 +384,79 @@ final class Edits {
         return container.object(Board.MATRIX, SharedMatrix.TYPE);
     }
 
+    /* The first row and the first column have the names of the others. Returns null if there are no others. */
+    private Integer anyRow() {
+        return any(IntStream.range(1, matrix().rowCount()).boxed().toList(), row -> cell(row, 0));
+    }
+
+    private Integer anyMatrixColumn() {
+        return any(IntStream.range(1, matrix().colCount()).boxed().toList(), column -> cell(0, column));
+    }
+
+    private String cell(int row, int column) {
+        return View.text(matrix().getCell(row, column));
+    }
+
     boolean addRow() {
-        int row = random.nextInt(matrix().rowCount() + 1);
+        int row = 1 + random.nextInt(matrix().rowCount());
         container.runTransaction(() -> {
             matrix().insertRows(row, 1);
-            matrix().setCell(row, 0, JsonValue.of(create('r', Board.MATRIX)));
+            matrix().setCell(row, 0, JsonValue.of(insert('r', View.ROWS, row - 1)));
         });
         return true;
     }
 
-    boolean removeRow() {
-        if (matrix().rowCount() == 0) {
-            return false;
-        }
-        matrix().removeRows(random.nextInt(matrix().rowCount()), 1);
+    boolean addMatrixColumn() {
+        container.runTransaction(() -> insertMatrixColumn(1 + random.nextInt(matrix().colCount())));
         return true;
     }
 
+    private void insertMatrixColumn(int column) {
+        matrix().insertCols(column, 1);
+        matrix().setCell(0, column, JsonValue.of(insert('m', View.COLUMNS, column - 1)));
+    }
+
+    boolean removeRow() {
+        Integer row = anyRow();
+        if (row != null) {
+            expected.remove(cell(row, 0));
+            matrix().removeRows(row, 1);
+        }
+        return row != null;
+    }
+
+    boolean removeMatrixColumn() {
+        Integer column = anyMatrixColumn();
+        if (column != null) {
+            expected.remove(cell(0, column));
+            matrix().removeCols(column, 1);
+        }
+        return column != null;
+    }
+
     boolean setCell() {
-        if (matrix().rowCount() == 0) {
+        Integer row = anyRow();
+        Integer column = row == null ? null : anyMatrixColumn();
+        if (column != null) {
+            matrix().setCell(row, column, value(cell(row, 0) + "/" + cell(0, column)));
+        }
+        return column != null;
+    }
+
+    boolean increment() {
+        int digit = world.oracle.increments();
+        if (digit == View.MAX_INCREMENTS) {
             return false;
         }
-        int row = random.nextInt(matrix().rowCount());
-        int column = 1 + random.nextInt(2);
-        matrix().setCell(row, column, value(View.text(matrix().getCell(row, 0)) + "/" + column));
+        insert(View.INCREMENT, Board.COUNTER + "/" + View.name(View.INCREMENT, digit), 0);
+        container.object(Board.COUNTER, SharedCounter.TYPE).increment(1L << 3 * digit);
         return true;
     }
 
     boolean setKey() {
         boolean inNotes = random.nextBoolean() && tab.release >= 3 && container.canEdit(Board.NOTES);
-        write(inNotes ? Board.NOTES : Board.MAP, "k" + random.nextInt(3));
+        String part = inNotes ? Board.NOTES : Board.MAP;
+        write(part, any(List.of("k0", "k1", "k2"), key -> part + "/" + key));
         return true;
     }
 
@@ -335,9 +466,11 @@ final class Edits {
 
     boolean deleteKey() {
         SharedMap map = container.object(Board.MAP, SharedMap.TYPE);
-        String key = any(map.keys().stream().sorted().toList());
+        String key = any(map.keys().stream().sorted().toList(), each -> Board.MAP + "/" + each);
         if (key != null) {
-            user.written.add(Board.MAP + "/" + key);
+            change.writes.add(Board.MAP + "/" + key);
+            change.parts.add(Board.MAP);
+            expected.put(Board.MAP + "/" + key, null);
         }
         return key != null && map.delete(key);
     }
@@ -347,7 +480,7 @@ final class Edits {
         Oracle.Item item = world.oracle.create('a', user, "");
         item.places.add(Board.MAP + "/" + item.name);
         item.abandoned = true;
-        user.editedParts.add(Board.MAP);
+        isStep = false;
         container.uploadBlob(item.name.getBytes(StandardCharsets.UTF_8),
                 world.call(tab + " uploads", tab.program, handle -> tab.program.execute(() -> {
                     make(world, tab, random, edits -> edits.container == container && edits.put(item, handle));
@@ -357,16 +490,21 @@ final class Edits {
 
     private boolean put(Oracle.Item attachment, Handle handle) {
         attachment.abandoned = false;
-        tab.unsaved.add(attachment);
+        change.writes.add(Board.MAP + "/" + attachment.name);
+        expected.put(Board.MAP + "/" + attachment.name, attachment.name);
         container.object(Board.MAP, SharedMap.TYPE).set(attachment.name, handle.toJson());
         return true;
     }
 
     // ---- combinations
 
+    private boolean anyEdit() {
+        return any(world.aimed && random.nextInt(3) == 0 ? IN_AIMED_TRANSACTIONS : IN_TRANSACTIONS).test(this);
+    }
+
     boolean anything() {
         forbidden = random.nextInt(8) == 0 && world.hasRules();
-        return any(IN_TRANSACTIONS).test(this);
+        return anyEdit();
     }
 
     boolean forbidden() {
@@ -380,18 +518,17 @@ final class Edits {
                 anything();
             }
         });
-        tab.transactions.add(created);
         return true;
     }
 
     /** Makes edits in a transaction that throws, and so must leave nothing behind. */
     boolean rollBack() {
-        View before = new View(container);
+        isStep = false;
         RuntimeException cancelled = new RuntimeException("cancelled");
         try {
             container.runTransaction((Runnable) () -> {
-                var unusedFirst = any(IN_TRANSACTIONS).test(this);
-                var unusedSecond = any(IN_TRANSACTIONS).test(this);
+                var unusedFirst = anyEdit();
+                var unusedSecond = anyEdit();
                 throw cancelled;
             });
         } catch (RuntimeException e) {
@@ -399,45 +536,28 @@ final class Edits {
                 throw e;
             }
         }
-        world.oracle.require(new View(container).entries.equals(before.entries), Invariant.ALL_AGREE,
+        created.forEach(item -> item.dropped = true);
+        world.oracle.require(new View(container).entries.equals(change.before.entries), Invariant.ALL_AGREE,
                 () -> "a transaction was not rolled back");
         return true;
     }
 
     boolean undo() {
-        reverts = tab.undo.canUndo();
-        if (reverts) {
-            View before = new View(container);
-            revert(tab.undo::undoOperation);
-            world.oracle.undone(user, tab.transactions, before, new View(container));
-        }
-        return reverts;
+        return revert(tab.undo.canUndo(), tab.undo::undoOperation);
     }
 
     boolean redo() {
-        reverts = tab.undo.canRedo();
-        if (reverts) {
-            revert(tab.undo::redoOperation);
+        redoes = true;
+        return revert(tab.undo.canRedo(), tab.undo::redoOperation);
+    }
+
+    private boolean revert(boolean possible, Runnable step) {
+        change.reverts = true;
+        if (possible) {
+            step.run();
+        } else {
+            tab.steps.requireNone(redoes);
         }
-        return reverts;
-    }
-
-    /* It can also change the texts of removed cards, which no view has. */
-    private void revert(Runnable step) {
-        Set<String> before = allWords();
-        step.run();
-        Set<String> after = allWords();
-        before.stream().filter(word -> !after.contains(word)).forEach(user.removed::add);
-        after.stream().filter(word -> !before.contains(word)).forEach(world.oracle.retyped::add);
-    }
-
-    private Set<String> allWords() {
-        Set<String> words = new HashSet<>();
-        container.observeObjects(object -> {
-            if (object instanceof SharedString string) {
-                words.addAll(List.of(string.getText().split("\\s+")));
-            }
-        }).cancel();
-        return words;
+        return possible;
     }
 }

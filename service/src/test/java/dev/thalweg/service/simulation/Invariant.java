@@ -10,9 +10,13 @@ enum Invariant {
     NOTHING_STRAYS,
     /** What a rule, a role or a lock forbids reaches nobody else, and what was erased is not stored. */
     NOTHING_FORBIDDEN,
-    /** All who read a point of the document see the same, and a restore gives the content of its point. */
+    /** An edit, a merge, a migration or a restore has its result, except where others have edited, and no other. */
+    AS_INTENDED,
+    /** The history of the retention time can be read, and what was removed is not collected within its grace time. */
+    HISTORY_IS_KEPT,
+    /** All who read a point of the document see the same. */
     ALL_AGREE,
-    /** An undo or redo takes effect completely, and never writes a rejected item. */
+    /** An undo or redo reverts its whole step and nothing else, and never writes a rejected item. */
     UNDO_IS_WHOLE,
     /** The service rejects an edit only for a reason. */
     PERMITTED_IS_ACCEPTED,

@@ -6,40 +6,61 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.LocalFirstService;
+import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The network between one program and the service. Each socket and request is in order, or is lost as a whole. */
-final class Link implements ServiceFactory, DocumentService {
+final class Link implements LocalFirstService, DocumentService {
     private static final Failure LOST = Failure.temporary(0, "no network");
 
+    /** What has restricted a connection when the service rejected one of its edits. */
+    record Refusal(Role role, boolean locked, boolean closed) {
+        boolean restricts() {
+            return role != Role.EDITOR || locked || closed;
+        }
+    }
+
+    /** The latest rejection with each reason. */
+    final Map<String, Refusal> refusals = new HashMap<>();
+    /** Whether a role or a lock has restricted one of its connections. */
+    boolean restricted;
+    /** The last sequence number when the service last listed edits for a projection. */
+    int editsAskedAt;
     /** Milliseconds in each direction. */
     int latency = 15;
 
     private final World world;
     private final Scheduler.Program client;
     private final User user;
+    private final Tab tab;
     private final Oracle.Restore restore;
     private final List<Stream> streams = new ArrayList<>();
     private boolean offline;
     private Role token;
 
-    /** @param restore null unless the program makes one */
-    Link(World world, Scheduler.Program client, User user, Oracle.Restore restore) {
+    /** The tab and the restore are null unless the program is one. */
+    Link(World world, Scheduler.Program client, User user, Tab tab, Oracle.Restore restore) {
         this.world = world;
         this.client = client;
         this.user = user;
+        this.tab = tab;
         this.restore = restore;
         token = Role.EDITOR;
         world.links.add(this);
@@ -132,6 +153,25 @@ final class Link implements ServiceFactory, DocumentService {
         request(outcome, (service, answer) -> service.readBlob(id, answer));
     }
 
+    @Override
+    public void manage(ManagementRequest request, String target, JsonObject arguments, Outcome<JsonObject> outcome) {
+        Stream stream = new Stream(outcome::failed);
+        stream.up(() -> {
+            editsAskedAt = request == ManagementRequest.EDITS ? world.head() : editsAskedAt;
+            stream.answer(outcome).succeeded(world.backend.manage(request, target, arguments));
+        });
+    }
+
+    @Override
+    public dev.thalweg.sync.internal.Link.Transport transport(String name) {
+        throw new UnsupportedOperationException("local-first documents are not simulated");
+    }
+
+    @Override
+    public String userName() {
+        return user.name;
+    }
+
     private <T> void request(Outcome<T> outcome, BiConsumer<DocumentService, Outcome<T>> call) {
         Stream stream = new Stream(outcome::failed);
         stream.up(() -> call.accept(stream.service().open(documentId()), stream.answer(outcome)));
@@ -222,12 +262,14 @@ final class Link implements ServiceFactory, DocumentService {
         private final Stream stream;
         private final DeltaListener listener;
         private DeltaConnection remote;
+        private boolean locked;
 
         Socket(ConnectionRequest request, DeltaListener listener) {
             this.listener = listener;
             stream = new Stream(listener::disconnected);
             stream.up(() -> {
-                stream.node.expect(new Oracle.Author(user, stream.role, restore));
+                stream.node.expect(new Oracle.Author(user, stream.role, tab, restore, world.head()));
+                locked = world.backend.mayBeLocked;
                 remote = stream.service().open(documentId()).connect(request, this);
                 stream.closeAtService = remote::close;
             });
@@ -236,6 +278,9 @@ final class Link implements ServiceFactory, DocumentService {
         @Override
         public void submit(List<DocumentMessage> batch) {
             List<DocumentMessage> copy = List.copyOf(batch);
+            if (restore != null && copy.getFirst().type() == MessageType.OP) {
+                restore.seen = Math.min(restore.seen, copy.getFirst().referenceSequenceNumber());
+            }
             stream.up(() -> remote.submit(copy));
         }
 
@@ -255,6 +300,8 @@ final class Link implements ServiceFactory, DocumentService {
 
         @Override
         public void connected(Connected connected) {
+            locked |= world.backend.mayBeLocked;
+            restricted |= locked || stream.role != Role.EDITOR;
             stream.down(() -> listener.connected(connected));
         }
 
@@ -265,7 +312,11 @@ final class Link implements ServiceFactory, DocumentService {
 
         @Override
         public void nacked(List<Nack> nacks) {
-            stream.down(() -> listener.nacked(nacks));
+            Refusal refusal = new Refusal(stream.role, locked, world.oracle.closed);
+            stream.down(() -> {
+                nacks.forEach(nack -> refusals.put(Rejections.reason(nack), refusal));
+                listener.nacked(nacks);
+            });
         }
 
         @Override

@@ -1,14 +1,18 @@
 package dev.thalweg.service.simulation;
 
 import static dev.thalweg.service.simulation.Invariant.ALL_AGREE;
+import static dev.thalweg.service.simulation.Invariant.AS_INTENDED;
 import static dev.thalweg.service.simulation.Invariant.NOTHING_DOUBLES;
 import static dev.thalweg.service.simulation.Invariant.NOTHING_FORBIDDEN;
 import static dev.thalweg.service.simulation.Invariant.NOTHING_STRAYS;
 import static dev.thalweg.service.simulation.Invariant.NOTHING_VANISHES;
-import static dev.thalweg.service.simulation.Invariant.PERMITTED_IS_ACCEPTED;
 import static dev.thalweg.service.simulation.Invariant.UNDO_IS_WHOLE;
 
+import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.dds.Handle;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,34 +21,63 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Compares what users have done with what the document shows. It has no merge rules and decodes no operations: it knows
- * the unique items that users have inserted, and the {@link View} after each stored message.
+ * the unique items that users have inserted, their pending {@link Change}s, and the {@link View} after each stored message.
  */
 final class Oracle {
     private static final Pattern NAME = Pattern.compile("(?<![\\w-])[wvx]\\d{3}(?![\\w-])");
 
-    /** @param restore null unless the connection makes one */
-    record Author(User user, Role role, Restore restore) {}
+    /**
+     * The sender of a connection. Either the tab or the restore is null.
+     *
+     * @param since the last sequence number when it connected
+     */
+    record Author(User user, Role role, Tab tab, Restore restore, int since) {}
 
-    /** @param began the last sequence number when it was requested */
-    record Restore(int point, int began) {}
+    /** @param touched what it has changed, and what it may have changed in removed content */
+    record Operation(Author author, Set<String> touched) {}
 
-    /** A word, block, card, column, row, value, attachment or comment. */
+    /** A request to restore a point. */
+    static final class Restore {
+        final int point;
+        /** The last sequence number that its client had when it edited first. */
+        int seen = Integer.MAX_VALUE;
+
+        Restore(int point) {
+            this.point = point;
+        }
+    }
+
+    /** A word, block, card, column, row, value, increment, attachment or comment. */
     static final class Item {
         final String name;
         final User owner;
         final Set<String> places = new HashSet<>();
         /** Whether its program has ended before the item was stored anywhere, or its upload has not succeeded. */
         boolean abandoned;
+        /** Whether its owner has removed it. */
+        boolean dropped;
         /** Whether the service's document has ever had it. */
         boolean arrived;
-        /** Whether that document has lacked it since. */
-        boolean left;
+        /** The operation with which it last entered that document, and its page. */
+        int arrivedAt;
+        Tab sender;
+        /** The last point that had it before a removal, or -1. */
+        int lastPoint = -1;
+        /** When it was created or removed, in milliseconds. */
+        long shownAt;
+        /** Whether an undo, a redo or a restore has brought it back. */
+        boolean copied;
+        boolean collectable;
+        /** The text of a card. */
+        Handle text;
         /** The user who has moved it into a deleted place, or null. */
         User lostBy;
 
@@ -55,27 +88,28 @@ final class Oracle {
     }
 
     final SuggestionOracle suggestions = new SuggestionOracle(this);
-    /** The words that an undo or a redo has inserted again, also into the text of a removed card. */
-    final Set<String> retyped = new HashSet<>();
+    final Kept kept = new Kept(this);
+    final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
+    final TreeMap<Integer, Operation> operations = new TreeMap<>();
     /** The parts that can be edited although the document is locked, or null if it is not locked for certain. */
     List<String> lockExcept;
-    boolean everLocked;
-    boolean restored;
     /** Whether the rule rejects all but comments. */
     boolean closed;
-    /** Whether the service may have deleted operations, and structures and attachments without a handle. */
-    boolean collected;
-    /** The sequence number of the latest stored operation. */
-    int lastOperation;
 
+    private final LongSupplier clock;
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final Map<String, Author> authors = new HashMap<>();
     private final TreeMap<Integer, View> points = new TreeMap<>();
-    private final Set<String> unrepaired = new HashSet<>();
-    /* What was deleted before the first limited token, so that the service may not know its part. Null until then. */
-    private List<String> removedUnobserved;
-    private int lastEdit;
+    private final Order order = new Order();
+    /* By key, the undo that has overwritten a value which its user had not seen. */
+    private final Map<String, Change> overwritten = new HashMap<>();
+    private boolean restoredWithoutLog;
+    private int increments;
     private Violation violation;
+
+    Oracle(LongSupplier clock) {
+        this.clock = clock;
+    }
 
     /** Keeps the first violation. It is not thrown here, where the product might catch it. */
     void report(Violation found) {
@@ -86,6 +120,18 @@ final class Oracle {
         if (!condition) {
             report(new Violation(invariant, message.get()));
         }
+    }
+
+    /** Reports a violation, or only counts it if an excuse applies. */
+    void excuse(Excuse excuse, boolean applies, Invariant invariant, Supplier<String> message) {
+        excuses.add(excuse);
+        require(applies && !excuse.isRefused(), invariant, message);
+    }
+
+    /** Checks that two views are equal apart from some items. */
+    void requireSame(View expected, View actual, Set<String> except, Invariant invariant, String what) {
+        String difference = expected.difference(actual, except);
+        require(difference == null, invariant, () -> what + " differs" + difference);
     }
 
     Violation violation() {
@@ -100,10 +146,15 @@ final class Oracle {
 
     /** @param kind the first letter of the name; x is forbidden by the rule */
     Item create(char kind, User owner, String place) {
-        Item item = new Item(kind + String.valueOf(1000 + items.size()).substring(1), owner);
+        Item item = new Item(View.name(kind, kind == View.INCREMENT ? increments++ : items.size()), owner);
         item.places.add(place);
+        item.shownAt = clock.getAsLong();
         items.put(item.name, item);
         return item;
+    }
+
+    int increments() {
+        return increments;
     }
 
     /** Returns null for what nobody has inserted. */
@@ -111,16 +162,20 @@ final class Oracle {
         return items.get(name);
     }
 
+    Collection<Item> items() {
+        return items.values();
+    }
+
+    static boolean isForbidden(String name) {
+        return name.startsWith("x");
+    }
+
     void connected(String clientId, Author author) {
         authors.put(clientId, author);
-        if (author.role() == Role.PLANNER && removedUnobserved == null) {
-            removedUnobserved = items.values().stream().filter(item -> item.left && !latest().has(item.name))
-                    .map(item -> item.name).toList();
-        }
     }
 
     View at(int sequenceNumber) {
-        return points.floorEntry(sequenceNumber).getValue();
+        return points.floorEntry(Math.max(0, sequenceNumber)).getValue();
     }
 
     View latest() {
@@ -132,101 +187,215 @@ final class Oracle {
         return new ArrayList<>(points.keySet());
     }
 
+    int lastOperationBefore(int sequenceNumber) {
+        return Objects.requireNonNullElse(operations.lowerKey(sequenceNumber), 0);
+    }
+
+    /** Returns what some of the operations after one sequence number and up to another have touched. */
+    Set<String> touched(int after, int last, BiPredicate<Integer, Author> some) {
+        Set<String> all = new HashSet<>();
+        operations.subMap(Math.min(after, last), false, last, true).forEach((number, operation) -> {
+            if (some.test(number, operation.author)) {
+                all.addAll(operation.touched);
+            }
+        });
+        return all;
+    }
+
     void created(View first) {
         points.put(0, first);
         first.names().forEach(name -> items.get(name).arrived = true);
+        first.texts.forEach((card, text) -> items.get(card).text = text);
+        order.see(first, first.names(), (one, other) -> {});
     }
+
+    /** Notes what a user has done. */
+    void made(Change change) {
+        for (String name : change.touched) {
+            Item item = items.get(name);
+            if (item != null) {
+                boolean added = change.adds.contains(name);
+                item.copied |= change.reverts && added;
+                if (item.owner == change.tab.user) {
+                    item.dropped = !change.after.has(name) || item.dropped && !added;
+                }
+            }
+        }
+        for (String name : change.adds) {
+            require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
+                    || !change.tab.user.rejected.contains(name), UNDO_IS_WHOLE,
+                    () -> "an undo has written the rejected " + name);
+        }
+        if (!change.reverts) {
+            order.see(change.after, change.adds, (one, other) -> {});
+        }
+    }
+
+    // ---- stored operations
 
     /** Checks what a stored operation has changed, and returns a description, or null if it has changed nothing. */
     String sequenced(int number, String clientId, View after) {
         View before = latest();
         Author author = authors.get(clientId);
-        author.user().operations.put(number, lastOperation);
-        lastOperation = number;
         Restore restore = author.restore();
-        restored |= restore != null;
-        if (restore == null) {
-            lastEdit = number;
-        } else if (lastEdit <= restore.began() && !before.entries.equals(after.entries)) {
-            List<View.Entry> wanted = new ArrayList<>(at(restore.point()).withoutComments());
-            wanted.removeIf(entry -> collected && after.omitted.contains(entry.name()));
-            requireEqual(wanted, after.withoutComments(), "the restore");
+        List<Change> changes = restore == null ? author.tab().intents.sendable() : List.of();
+        Set<String> intended = new HashSet<>();
+        changes.forEach(change -> intended.addAll(change.touched));
+        if (restore != null) {
+            restoredWithoutLog |= kept.mayLack(restore.point);
+            intended.addAll(at(restore.point).changesAndMoves(at(restore.seen)));
+            intended.addAll(touched(restore.seen, number, (each, other) -> true));
         }
+        Set<String> touched = before.changesAndMoves(after);
+        touched.addAll(intended);
+        operations.put(number, new Operation(author, touched));
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
-        require(after.renamed.isEmpty() || restored, NOTHING_DOUBLES, () -> "a card has got a new identifier");
-        after.renamed.stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.arrived = true);
-        for (View.Entry entry : before.entries) {
-            Item item = items.get(entry.name());
-            if (item == null) {
-                continue;
-            }
-            // A restore replaces the copy that an undo has made. A merge has a removal and its undo in one batch.
-            item.left |= author.user().hasReplaced(item.name);
-            if (restore != null && item.left) {
-                author.user().changed.add(item.name);
-            }
-        }
+        after.texts.forEach((card, text) -> items.get(card).text = text);
         if (before.entries.equals(after.entries)) {
             return null;
         }
         points.put(number, after);
+        require(author.role() != Role.MANAGER || changes.isEmpty()
+                || lastOperationBefore(number) <= changes.getLast().seen, NOTHING_VANISHES,
+                () -> "a migration has followed an edit that it had not seen");
         List<View.Entry> gone = before.without(after);
         List<View.Entry> come = after.without(before);
-        gone.forEach(entry -> checkRemoval(entry, before, after, author));
-        come.forEach(entry -> checkArrival(entry, after, author));
+        Set<String> changed = before.changes(after);
+        changed.forEach(overwritten::remove);
+        Stored stored = new Stored(number, author, changes, before, after);
+        gone.forEach(stored::checkRemoval);
+        come.forEach(stored::checkArrival);
+        stored.useUp(gone, come);
+        for (String name : after.doubled) {
+            if (!before.doubled.contains(name)) {
+                stored.checkDouble(name);
+            }
+        }
+        if (stored.resent) {
+            intended.addAll(changed);
+        }
+        requireSame(before, after, intended, AS_INTENDED, "what an edit of " + author.user() + " has not touched");
         after.entries.forEach(this::checkPlace);
+        order.see(after, touched, (one, other) -> excuse(Excuse.MISPLACED, isCopy(one) || isCopy(other), NOTHING_STRAYS,
+                () -> one + " was after " + other + ", and is before it now"));
         suggestions.sequenced(before, after, author);
         return author.user() + (restore == null ? "" : " (restore)") + " adds " + come + ", removes " + gone;
     }
 
-    private void checkRemoval(View.Entry entry, View before, View after, Author author) {
-        User user = author.user();
-        Item item = items.get(entry.name());
-        checkPermission(entry, author);
-        if (item == null) {
-            return;
-        }
-        // Of a card that an undo and a restore have brought back, the undo's stays if the restored one is unchanged.
-        boolean inRestoredCopy = item.left && restored && before.within(entry, name -> before.doubled.contains(name)
-                && !after.doubled.contains(name) && user.reverted.contains(name));
-        item.left = true;
-        if (author.restore() != null) {
-            View point = at(author.restore().point());
-            user.changed.add(item.name);
-            require(before.within(entry, name -> !point.has(name)) && !entry.part().equals(Board.COMMENTS),
-                    NOTHING_VANISHES, () -> "a restore has removed " + entry);
-        } else if (suggestions.removedByDecision(entry, user)) {
-            item.lostBy = null;
-        } else if (!inRestoredCopy && !user.written.contains(entry.place()) && !before.within(entry,
-                name -> user.hasReplaced(name)
-                        || !after.has(name) && (user.removed.contains(name) || user.reverted.contains(name)))) {
-            require(before.within(entry, user.moved::contains), NOTHING_VANISHES,
-                    () -> "an edit of " + user + " has removed " + entry);
-            item.lostBy = user.moved.contains(item.name) ? user : null;
-        }
+    /* Without the log, a restore replaces whole blocks and rows. */
+    private boolean isCopy(String name) {
+        Item item = items.get(name);
+        return item == null || item.copied || restoredWithoutLog;
     }
 
-    private void checkArrival(View.Entry entry, View after, Author author) {
-        User user = author.user();
-        Item item = items.get(entry.name());
-        checkPermission(entry, author);
-        require(!isForbidden(entry.name()), NOTHING_FORBIDDEN, () -> "the service has accepted " + entry);
-        if (item == null) {
-            return;
+    /** The checks of the items that one operation adds and removes. */
+    private final class Stored {
+        final int number;
+        final Author author;
+        final List<Change> changes;
+        final View before;
+        final View after;
+        boolean resent;
+
+        Stored(int number, Author author, List<Change> changes, View before, View after) {
+            this.number = number;
+            this.author = author;
+            this.changes = changes;
+            this.before = before;
+            this.after = after;
         }
-        if (author.restore() != null) {
-            user.changed.add(item.name);
-        } else {
-            // An undo that has overwritten a concurrent value puts that back. And without the log, a client cannot
-            // know whether its unacknowledged edit has arrived, so it sends that again.
-            boolean rewritten = entry.isValue() && user.reverted.contains(entry.place())
-                    || collected && item.owner == user;
-            require(!item.arrived || rewritten || after.within(entry,
-                    name -> user.reverted.contains(name) || user.moved.contains(name)), NOTHING_DOUBLES,
-                    () -> "an edit of " + user + " has brought back " + entry);
+
+        private boolean any(BiPredicate<Change, String> condition, List<String> names) {
+            return changes.stream().anyMatch(change -> names.stream().anyMatch(name -> condition.test(change, name)));
         }
-        item.arrived = true;
-        item.lostBy = null;
+
+        void checkRemoval(View.Entry entry) {
+            Item item = items.get(entry.name());
+            checkPermission(entry, author);
+            if (item == null) {
+                return;
+            }
+            item.lastPoint = number - 1;
+            item.shownAt = clock.getAsLong();
+            List<String> lineage = before.lineage(entry);
+            Supplier<String> message = () -> "an edit of " + author.user() + " has removed " + entry;
+            if (author.restore() != null) {
+                View point = at(author.restore().point);
+                require(lineage.stream().anyMatch(name -> !point.has(name)) && !entry.part().equals(Board.COMMENTS),
+                        NOTHING_VANISHES, () -> "a restore has removed " + entry);
+            } else if (any((change, name) -> change.removes.contains(name) && !after.has(name), lineage)
+                    || SuggestionOracle.isRemovable(entry)
+                            && any((change, name) -> change.resolves.contains(name), lineage)) {
+                item.lostBy = null;
+            } else if (any((change, place) -> change.writes.contains(place), List.of(entry.place()))) {
+                List<Change> writers = changes.stream().filter(each -> each.writes.contains(entry.place())).toList();
+                if (View.isKey(entry.place()) && writers.stream().allMatch(each -> each.reverts)
+                        && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen) {
+                    overwritten.put(entry.place(), writers.getLast());
+                }
+            } else if (any((change, name) -> change.moves.contains(name) && !after.has(name), lineage)) {
+                item.lostBy = any((change, name) -> change.moves.contains(name), List.of(item.name)) ? author.user()
+                        : null;
+            } else {
+                // An undo puts a card back to its place, which may have been removed since.
+                require(any((change, name) -> change.reverts && change.touched.contains(name) && View.isCard(name)
+                        && !after.has(name), lineage), NOTHING_VANISHES, message);
+            }
+        }
+
+        void checkArrival(View.Entry entry) {
+            Item item = items.get(entry.name());
+            checkPermission(entry, author);
+            require(!isForbidden(entry.name()), NOTHING_FORBIDDEN, () -> "the service has accepted " + entry);
+            if (item == null) {
+                return;
+            }
+            // An undo writes what its step has replaced in the order of the service, or what it has overwritten itself.
+            if (item.arrived && author.restore() == null
+                    && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name),
+                            after.lineage(entry))
+                    && !any((change, place) -> change.reverts && change.writes.contains(place), List.of(entry.place()))) {
+                resent = true;
+                excuse(View.isKey(entry.place()) ? Excuse.WRITTEN_AGAIN : Excuse.INSERTED_AGAIN,
+                        kept.mayLack(item.arrivedAt - 1)
+                                && any((change, name) -> change.touched.contains(name), after.lineage(entry)),
+                        NOTHING_DOUBLES, () -> "an edit of " + author.user() + " has brought back " + entry);
+            }
+            if (author.restore() == null && item.lastPoint >= 0 && entry.part().equals(Board.MATRIX)) {
+                checkCells(item);
+            }
+            item.copied |= item.arrived;
+            item.arrived = true;
+            item.arrivedAt = number;
+            item.sender = author.tab();
+            item.lostBy = null;
+        }
+
+        void checkDouble(String name) {
+            Item item = items.get(name);
+            excuse(Excuse.DOUBLE, item != null && item.lastPoint >= 0 && (restoredWithoutLog || kept.mayLack(item.lastPoint)),
+                    NOTHING_DOUBLES, () -> "the document has twice " + name);
+        }
+
+        private void checkCells(Item line) {
+            View last = at(line.lastPoint);
+            for (View.Entry cell : last.entries) {
+                if (cell.isValue() && cell.place().contains(line.name) && !after.has(cell.name())
+                        && cell.owners().stream().allMatch(after::has) && after.valueAt(cell.place()) == null
+                        && items.get(cell.name()).lastPoint == line.lastPoint
+                        && !any((change, name) -> change.removes.contains(name) && change.writes.contains(cell.place()),
+                                List.of(cell.name()))) {
+                    report(new Violation(NOTHING_VANISHES, "a line is back without a cell; " + cell));
+                }
+            }
+        }
+
+        void useUp(List<View.Entry> gone, List<View.Entry> come) {
+            gone.forEach(entry -> changes.stream().filter(change -> change.removes.contains(entry.name())).findFirst()
+                    .ifPresent(change -> change.removes.remove(entry.name())));
+            come.forEach(entry -> changes.stream().filter(change -> change.adds.contains(entry.name())).findFirst()
+                    .ifPresent(change -> change.adds.remove(entry.name())));
+        }
     }
 
     void checkPermission(View.Entry entry, Author author) {
@@ -243,35 +412,36 @@ final class Oracle {
 
     private void checkPlace(View.Entry entry) {
         Item item = items.get(entry.name());
+        require(!Board.isInvalid(entry.style()), NOTHING_FORBIDDEN, () -> "the service has accepted " + entry);
         if (item != null && !item.places.contains(entry.place())) {
             // A word stays in its card if its block is removed concurrently.
-            // Without the log, a restore replaces whole blocks.
             Item block = items.get(item.places.iterator().next());
-            require(entry.place().equals(View.BETWEEN) && block.places.contains(entry.parent())
-                    && (block.left || restored && collected || !latest().has(block.name)), NOTHING_STRAYS,
-                    () -> entry + " belongs in " + item.places);
+            Supplier<String> message = () -> entry + " belongs in " + item.places;
+            if (!entry.place().equals(View.BETWEEN) || !block.places.contains(entry.parent())) {
+                report(new Violation(NOTHING_STRAYS, message.get()));
+            } else if (latest().has(block.name)) {
+                excuse(Excuse.MISPLACED, isCopy(block.name), NOTHING_STRAYS, message);
+            }
         }
     }
 
-    private static boolean isForbidden(String name) {
-        return name.startsWith("x");
-    }
+    // ---- results
 
     /** Checks what a client without pending edits shows. */
     void read(String reader, int sequenceNumber, View view) {
-        requireEqual(at(sequenceNumber).entries, view.entries, reader);
+        View expected = at(sequenceNumber);
+        require(expected.entries.equals(view.entries), ALL_AGREE,
+                () -> reader + " differs; expected " + expected.entries + ", was " + view.entries);
         require(view.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped for " + reader + " " + view.jumped);
     }
 
-    private void requireEqual(List<View.Entry> expected, List<View.Entry> actual, String reader) {
-        require(expected.equals(actual), ALL_AGREE, () -> reader + " differs; it lacks " + minus(expected, actual)
-                + " and has " + minus(actual, expected) + " in " + actual);
-    }
-
-    private static List<View.Entry> minus(List<View.Entry> all, List<View.Entry> some) {
-        List<View.Entry> rest = new ArrayList<>(all);
-        some.forEach(rest::remove);
-        return rest;
+    /** Checks that a restore has given the content of its point, except where others have edited meanwhile. */
+    void restored(Restore restore, int result) {
+        View after = at(result);
+        Set<String> open = touched(restore.seen, result, (number, author) -> author.restore() != restore);
+        items.values().stream().filter(item -> item.name.startsWith("n")).forEach(item -> open.add(item.name));
+        after.omitted.stream().filter(kept::mayBeCollected).forEach(open::add);
+        requireSame(at(restore.point), after, open, AS_INTENDED, "the result of a restore");
     }
 
     /** Checks that stored data has no word or value that is neither shown nor quoted between two points. */
@@ -283,63 +453,37 @@ final class Oracle {
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);
-            require(item == null || !item.arrived || shown.contains(name) || to > from && retyped.contains(name),
-                    NOTHING_FORBIDDEN,
-                    () -> what + " has the deleted " + name + "; "
-                            + data.substring(Math.max(0, found.start() - 300), found.end()));
-        }
-    }
-
-    /**
-     * Checks what an undo has done to the view of its user.
-     *
-     * @param transactions for each one, the items that it has inserted
-     */
-    void undone(User user, List<Set<String>> transactions, View before, View after) {
-        for (View.Entry entry : after.without(before)) {
-            require(!isForbidden(entry.name()) || !user.rejected.contains(entry.name()), UNDO_IS_WHOLE,
-                    () -> "an undo has written the rejected " + entry);
-        }
-        // A restore can block a part of a step, and so can another user who has overwritten a value.
-        for (Set<String> inserted : restored ? List.<Set<String>>of() : transactions) {
-            if (before.without(after).stream().anyMatch(entry -> inserted.contains(entry.name())
-                    && (entry.parent() == null || after.has(entry.parent())))) {
-                require(inserted.stream().noneMatch(name -> after.has(name) && !items.get(name).left), UNDO_IS_WHOLE,
-                        () -> "an undo has left a part of the transaction " + inserted);
+            if (item != null && item.arrived && !shown.contains(name)) {
+                excuse(Excuse.RETYPED, to > from && item.copied && name.startsWith("w"), NOTHING_FORBIDDEN,
+                        () -> what + " has the deleted " + name + "; "
+                                + data.substring(Math.max(0, found.start() - 300), found.end()));
             }
         }
     }
 
-    /** Checks that the service had a reason to reject an edit. */
-    void rejected(User user, String reason, String operations) {
-        NAME.matcher(operations).results().forEach(found -> user.rejected.add(found.group()));
-        // It may have been the repair of an undo, whose copy then stays.
-        if (restored) {
-            latest().doubled.stream().filter(user.reverted::contains).forEach(unrepaired::add);
-        }
-        boolean limited = user.rolesSoFar.stream()
-                .anyMatch(role -> user.editedParts.stream().anyMatch(part -> !role.mayEdit(part)));
-        boolean unknown = reason.endsWith("no known part") && removedUnobserved != null && removedUnobserved.stream()
-                .anyMatch(name -> user.moved.contains(name) || user.reverted.contains(name));
-        require(reason.startsWith(Board.REASON) || limited || unknown || everLocked || collected
-                || suggestions.explains(user, reason, restored), PERMITTED_IS_ACCEPTED,
-                () -> "an edit of " + user + " was rejected: " + reason);
+    /** Checks that a page has written again what its undos have overwritten. */
+    void requireRepaired(List<Change> changes) {
+        overwritten.forEach((key, undo) -> require(!changes.contains(undo), NOTHING_VANISHES,
+                () -> "an undo has overwritten a concurrent value of " + key));
+    }
+
+    void rejected(User user, RejectedEdit edit) {
+        edit.edits().forEach(each -> NAME.matcher(each.operation().toJson()).results()
+                .forEach(found -> user.rejected.add(found.group())));
     }
 
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
-        for (String name : last.doubled) {
-            require(unrepaired.contains(name), NOTHING_DOUBLES, () -> "the document has twice " + name);
-        }
+        overwritten.keySet().forEach(key -> excuse(Excuse.OVERWRITTEN, true, NOTHING_VANISHES,
+                () -> "an undo has overwritten a concurrent value of " + key));
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");
         }
         for (Item item : items.values()) {
             User owner = item.owner;
-            require(item.arrived || item.abandoned || owner.removed.contains(item.name)
-                    || owner.returned.contains(item.name), NOTHING_VANISHES,
-                    () -> item.name + " of " + owner + " has neither arrived nor been returned");
+            require(item.arrived || item.abandoned || item.dropped || owner.returned.contains(item.name),
+                    NOTHING_VANISHES, () -> item.name + " of " + owner + " has neither arrived nor been returned");
             require(item.lostBy == null || item.abandoned || item.lostBy.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " was moved to a deleted place, and not returned");
         }

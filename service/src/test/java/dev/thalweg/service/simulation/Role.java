@@ -23,7 +23,6 @@ enum Role {
     }
 
     boolean mayEdit(String name) {
-        return part == null || part.equals(name)
-                || name.equals(Suggesting.PART) && (this == REVIEWER || this == PLANNER);
+        return part == null || part.equals(name);
     }
 }

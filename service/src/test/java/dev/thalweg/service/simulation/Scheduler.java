@@ -14,7 +14,7 @@ final class Scheduler {
     static final double START = 1e12;
 
     /* Far more than a run needs. */
-    private static final int MAX_TASKS = 300_000;
+    private static final int MAX_TASKS = 1_000_000;
 
     private static final class Task implements Comparable<Task> {
         final double due;
@@ -144,6 +144,12 @@ final class Scheduler {
             }
         }
         return true;
+    }
+
+    /** Drops all tasks. */
+    void clear() {
+        tasks.clear();
+        scheduled = 0;
     }
 
     /** Lets time pass while all machines sleep. The timers that are due by then run late. */

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -22,7 +25,8 @@ final class Simulation {
      * @param violation null if all invariants have held
      * @param effects   the features of the steps that have had an effect
      */
-    record Run(List<Step> steps, Violation violation, List<String> trace, List<Feature> effects, int tasks) {
+    record Run(List<Step> steps, Violation violation, List<String> trace, List<Feature> effects, int tasks,
+            Set<Excuse> excuses) {
         @Override
         public String toString() {
             return (violation == null ? "passes" : violation.getMessage()) + "\nscript: " + Step.format(steps) + "\n"
@@ -42,6 +46,7 @@ final class Simulation {
             world.begin();
             for (Step step : steps) {
                 world.trace.add(step.toString());
+                world.aimed = step.isAimed();
                 if (step.action().effect.apply(world, step.slot(), Step.random(step.choice()))) {
                     effects.add(step.action().feature);
                 }
@@ -56,7 +61,9 @@ final class Simulation {
         } finally {
             logs.getTurboFilterList().remove(quiet);
         }
-        return new Run(steps, world.oracle.violation(), world.trace, effects, world.scheduler.scheduled());
+        int tasks = world.scheduler.scheduled();
+        world.jobs.close();
+        return new Run(steps, world.oracle.violation(), world.trace, effects, tasks, world.oracle.excuses);
     }
 
     /* The service logs each simulated failure. */
@@ -91,12 +98,18 @@ final class Simulation {
         return play(steps);
     }
 
+    /** Returns the first of some consecutive seeds that fails, or -1. */
+    static long firstFailure(long first, int seeds) {
+        return LongStream.range(first, first + seeds).filter(seed -> play(Step.generate(seed)).violation() != null)
+                .findFirst().orElse(-1);
+    }
+
     /** Plays seeds, and returns those that fail by the kind of their violation. */
-    static Map<String, List<Long>> playSeeds(long[] seeds, Pairs pairs) {
+    static Map<String, List<Long>> playSeeds(long[] seeds, Consumer<Run> runs) {
         Map<String, List<Long>> failures = new LinkedHashMap<>();
         for (long seed : seeds) {
             Run run = play(Step.generate(seed));
-            pairs.add(run.effects());
+            runs.accept(run);
             if (run.violation() != null) {
                 failures.computeIfAbsent(run.violation().kind(), kind -> new ArrayList<>()).add(seed);
             }

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -25,14 +30,59 @@ class SimulationTest {
     void keepsAllInvariants() throws IOException {
         Pairs pairs = new Pairs();
         long[] seeds = LongStream.range(FIRST, FIRST + SEEDS).toArray();
-        Map<String, List<Long>> failures = Simulation.playSeeds(seeds, pairs);
+        Map<Excuse, Integer> excuses = new EnumMap<>(Excuse.class);
+        Map<String, List<Long>> failures = Simulation.playSeeds(seeds, run -> {
+            pairs.add(run.effects());
+            run.excuses().forEach(excuse -> excuses.merge(excuse, 1, Integer::sum));
+        });
         if (!failures.isEmpty()) {
             fail(Simulation.describe(failures));
         }
         if (SEEDS >= USUAL_SEEDS) {
             assertThat(pairs.atMost(0)).as("pairs of features that never met").isEmpty();
         }
-        Files.writeString(REPORT, seeds.length + " seeds from " + FIRST + " pass. " + pairs + "\n");
+        Files.writeString(REPORT, seeds.length + " seeds from " + FIRST + " pass. " + pairs
+                + "\nSeeds that needed an excuse: " + excuses + "\n");
+    }
+
+    @Test
+    void canPlantEachFault() throws IOException {
+        List<PlantedFault> faults = PlantedFault.all();
+        assertThat(faults).hasSizeGreaterThanOrEqualTo(30).allSatisfy(PlantedFault::plant);
+    }
+
+    @Test
+    void documentsEachExcuse() throws IOException {
+        assertThat(Files.readString(Path.of("../tools/testkit/README.md")))
+                .contains(Stream.of(Excuse.values()).map(excuse -> "| `" + excuse + "` |").toList());
+    }
+
+    /** The property is a pattern for the names of the faults. */
+    @Test
+    @EnabledIfSystemProperty(named = "thalweg.simulation.faults", matches = ".+")
+    void findsThePlantedFaults(@TempDir Path folder) throws IOException, ReflectiveOperationException {
+        List<String> missed = new ArrayList<>();
+        List<PlantedFault> faults = PlantedFault.all().stream()
+                .filter(fault -> fault.name().matches(System.getProperty("thalweg.simulation.faults"))).toList();
+        int early = 0;
+        Files.writeString(REPORT, "");
+        for (PlantedFault fault : faults) {
+            Path classes = Files.createDirectory(folder.resolve(fault.name()));
+            fault.compile(classes);
+            long seed = PlantedFault.firstFailure(classes, FIRST, SEEDS);
+            if (seed < 0) {
+                missed.add(fault.name());
+            } else {
+                assertThat(Simulation.firstFailure(seed, 1)).as("a seed that fails without a fault").isNegative();
+                early += seed - FIRST < USUAL_SEEDS ? 1 : 0;
+            }
+            Files.writeString(REPORT, fault.name() + ": " + (seed < 0 ? "not found" : seed - FIRST + 1 + " seeds") + "\n",
+                    StandardOpenOption.APPEND);
+        }
+        Files.writeString(REPORT, "Of " + faults.size() + " faults, " + USUAL_SEEDS + " seeds find " + early + ", and "
+                + SEEDS + " seeds find " + (faults.size() - missed.size()) + "\n", StandardOpenOption.APPEND);
+        assertThat(missed).as(Files.readString(REPORT)).isEmpty();
+        assertThat(faults).as("faults with that name").isNotEmpty();
     }
 
     @ParameterizedTest(name = "{0}")

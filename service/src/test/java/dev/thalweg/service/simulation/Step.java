@@ -13,11 +13,12 @@ import java.util.stream.IntStream;
  * One line of a script, such as {@code type 2 371 10}.
  *
  * @param slot   the number of the tab
- * @param choice the seed for all that the action chooses
+ * @param choice the seed for all that the action chooses; from 1000 on, the step is aimed
  * @param pause  the milliseconds that pass afterwards
  */
 record Step(Action action, int slot, int choice, int pause) {
     private static final int[] PAUSES = {0, 0, 1, 4, 8, 15, 30, 60, 300, 1500};
+    private static final int AIMED = 1000;
     private static final Set<Feature> COMMON = EnumSet.of(Feature.CARDS, Feature.TEXTS, Feature.UNDO, Feature.OFFLINE);
 
     /** Returns the script of a seed, which has a random subset of the features with random weights. */
@@ -44,12 +45,17 @@ record Step(Action action, int slot, int choice, int pause) {
         int slot = slots[0];
         // With short pauses, most edits are concurrent.
         int pauses = PAUSES.length - random.nextInt(5);
-        for (int i = 20 + random.nextInt(50); i > 0; i--) {
+        for (int i = random.nextInt(40) == 0 ? 150 + random.nextInt(150) : 20 + random.nextInt(50); i > 0; i--) {
             slot = random.nextBoolean() ? slot : slots[random.nextInt(slots.length)];
-            steps.add(new Step(urn.get(random.nextInt(urn.size())), slot, random.nextInt(1000),
+            steps.add(new Step(urn.get(random.nextInt(urn.size())), slot, random.nextInt(2 * AIMED),
                     PAUSES[random.nextInt(pauses)]));
         }
         return steps;
+    }
+
+    /** Returns whether it prefers what another page has just edited, and the rarer variants of its action. */
+    boolean isAimed() {
+        return choice >= AIMED;
     }
 
     /** The first numbers of {@link Random} are similar for similar seeds, so the seed is mixed. */

@@ -13,16 +13,11 @@ import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 
 /** Makes, accepts and declines suggestions for whole words. Each method returns whether it did anything. */
 final class Suggesting {
-    /** The name for edits that a reviewer may make, in {@link User#editedParts}. */
-    static final String PART = "suggestions";
-
     private record Word(SharedString text, int start, View.Entry entry) {
         int end() {
             return start + View.WORD;
@@ -33,10 +28,7 @@ final class Suggesting {
     private final Tab tab;
     private final User user;
     private final Random random;
-    /* Whether a reviewer may not make the edit. */
-    private boolean direct;
-    /* The words that a decision removes, if the service has had their suggestion. */
-    private final Set<String> decided = new HashSet<>();
+    private Edits edits;
 
     private Suggesting(World world, Tab tab, Random random) {
         this.world = world;
@@ -63,27 +55,15 @@ final class Suggesting {
     }
 
     private boolean make(boolean decides) {
-        boolean editedTree = user.editedParts.contains(Board.TREE);
-        Set<String> removed = Set.copyOf(user.removed);
-        if (!Edits.make(world, tab, random, unused -> decides ? decide() : suggest())) {
-            return false;
-        }
-        // Edits.make has recorded it like a direct edit, which would excuse too much.
-        user.editedParts.add(PART);
-        if (direct) {
-            user.editedParts.add(Board.TREE);
-        } else if (!editedTree) {
-            user.editedParts.remove(Board.TREE);
-        }
-        decided.removeAll(removed);
-        user.removed.removeAll(decided);
-        user.decided.addAll(decided);
-        return true;
+        return Edits.make(world, tab, random, each -> {
+            edits = each;
+            return decides ? decide() : suggest();
+        });
     }
 
     private List<Word> words() {
         Container container = tab.container;
-        View view = new View(container);
+        View view = edits.change.before;
         List<Word> words = new ArrayList<>();
         for (TreeNode column : container.object(Board.TREE, SharedTree.TYPE).root().get("columns").children()) {
             for (TreeNode card : column.get("cards").children()) {
@@ -108,7 +88,8 @@ final class Suggesting {
         if (words.isEmpty()) {
             return false;
         }
-        Word word = words.get(random.nextInt(words.size()));
+        Word word = edits.any(words, each -> each.entry.name());
+        edits.change.suggests = true;
         JsonObject tag = JsonObject.builder().put("id", world.oracle.suggestions.newId()).put("author", user.name)
                 .put("name", user.name).put("time", 0).build();
         world.note(tab + " suggests " + SuggestionKeys.id(tag) + " at " + word.entry);
@@ -118,9 +99,10 @@ final class Suggesting {
         }
         tab.container.runTransaction(() -> {
             if (kind != 1) {
-                Oracle.Item item = world.oracle.create('w', user, word.entry.place());
-                tab.unsaved.add(item);
-                word.text.insertText(word.end(), item.name + " ", JsonObject.of(SuggestionKeys.INSERTION, tag));
+                String name = edits.create('w', word.entry.place());
+                String card = word.entry.list();
+                edits.expected.insert(card, edits.expected.indexOf(card, word.entry.name()) + 1, name);
+                word.text.insertText(word.end(), name + " ", JsonObject.of(SuggestionKeys.INSERTION, tag));
             }
             if (kind != 2) {
                 word.text.annotateRange(word.start, word.end(),
@@ -142,7 +124,6 @@ final class Suggesting {
         }
         JsonValue before = SuggestionKeys.baseAttributes(attributes).get(SuggestionOracle.COLOR);
         JsonValue after = JsonValue.of("tint of " + SuggestionKeys.id(tag));
-        world.oracle.suggestions.formats++;
         word.text.annotateRange(word.start, word.end(), JsonObject.of(SuggestionOracle.COLOR, after, key,
                 tag.with("before", before == null ? JsonNull.NULL : before).with("after", after)));
         return true;
@@ -161,14 +142,19 @@ final class Suggesting {
         String id = choice.mark.id();
         boolean accept = random.nextBoolean();
         world.note(tab + (accept ? " accepts " : " declines ") + id);
-        direct = accept || !choice.mark.author().equals(user.name);
-        world.oracle.suggestions.deciders.add(user);
-        View before = new View(tab.container);
+        edits.change.decides = true;
+        edits.change.suggests = !accept && choice.mark.author().equals(user.name);
+        String removing = accept ? SuggestionKeys.DELETION : SuggestionKeys.INSERTION;
+        for (View.Entry entry : edits.change.before.entries) {
+            if (entry.marks().stream().anyMatch(mark -> mark.id().equals(id) && mark.key().startsWith(removing))) {
+                edits.expected.remove(entry.name());
+                if (world.oracle.suggestions.arrived(id)) {
+                    edits.change.resolves.add(entry.name());
+                }
+            }
+        }
         int count = accept ? Suggestions.accept(choice.text, id) : Suggestions.decline(choice.text, id);
         world.oracle.require(count == 1, Invariant.ALL_AGREE, () -> "a decision has not found " + id);
-        if (world.oracle.suggestions.arrived(id)) {
-            before.without(new View(tab.container)).forEach(entry -> decided.add(entry.name()));
-        }
         return true;
     }
 }

@@ -35,11 +35,6 @@ final class SuggestionOracle {
         }
     }
 
-    /** The users who have accepted or declined a suggestion. */
-    final Set<User> deciders = new HashSet<>();
-    /** The number of suggested formats. */
-    int formats;
-
     private final Oracle oracle;
     private final Set<String> arrived = new HashSet<>();
     private int ids;
@@ -80,7 +75,7 @@ final class SuggestionOracle {
             List<Mark> others = entry.marks().stream().filter(mark -> !mark.author().equals(user.name)).toList();
             if (entry.part().equals(Board.TREE) && entry.marks().stream()
                     .noneMatch(mark -> mark.key().equals(SuggestionKeys.INSERTION) && !others.contains(mark))) {
-                rest.add(new View.Entry(entry.name(), entry.part(), entry.place(), entry.parent(), entry.color(),
+                rest.add(new View.Entry(entry.name(), entry.part(), entry.place(), entry.parent(), entry.style(),
                         others));
             }
         }
@@ -88,17 +83,10 @@ final class SuggestionOracle {
     }
 
     /**
-     * Returns whether a decision of a user accounts for the removal of a word. It does only while the word has a
-     * suggestion, so that the later of two opposite decisions cannot remove the version that the first has kept.
+     * Returns whether a decision can remove a word. It can only while the word has a suggestion, so that the later of two
+     * opposite decisions cannot remove the version that the first has kept.
      */
-    boolean removedByDecision(View.Entry entry, User user) {
-        return user.decided.contains(entry.name())
-                && entry.marks().stream().anyMatch(mark -> !mark.key().startsWith(SuggestionKeys.FORMAT));
-    }
-
-    /** Returns whether concurrent edits can have caused a rejection. */
-    boolean explains(User user, String reason, boolean restored) {
-        return reason.startsWith("The suggestion was decided") ? deciders.contains(user)
-                : reason.startsWith("You may only suggest") && (!deciders.isEmpty() || restored || formats > 1);
+    static boolean isRemovable(View.Entry entry) {
+        return entry.marks().stream().anyMatch(mark -> !mark.key().startsWith(SuggestionKeys.FORMAT));
     }
 }

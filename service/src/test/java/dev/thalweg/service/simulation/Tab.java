@@ -15,9 +15,7 @@ import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** A page of the application that has the document open, with or without a store, until it is closed or crashes. */
 final class Tab {
@@ -31,16 +29,23 @@ final class Tab {
     final WriteFaults faults = new WriteFaults();
     /** The items that are lost if the program ends now. */
     final List<Oracle.Item> unsaved = new ArrayList<>();
-    /** For each transaction since the container was opened, the values that it has written. */
-    final List<Set<String>> transactions = new ArrayList<>();
+    final Intents intents;
+    final UndoSteps steps;
 
     /** Null until the document is open. */
     Container container;
     UndoRedoStackManager undo;
+    /** Null if it has no store. */
+    Device device;
+    boolean isDraft;
+    boolean hasConnected;
+    /** When it last had all its edits acknowledged, in milliseconds. */
+    long savedAt;
 
     private final World world;
     private final String name;
     private StoredContainer stored;
+    private int openedAt;
 
     Tab(World world, String name, User user, int release) {
         this.world = world;
@@ -48,19 +53,28 @@ final class Tab {
         this.user = user;
         this.release = release;
         program = world.scheduler.start();
-        link = new Link(world, program, user, null);
+        link = new Link(world, program, user, this, null);
+        intents = new Intents(world, this);
+        steps = new UndoSteps(world.oracle, this);
     }
 
-    /** Begins to open the document. If there is no network, the page may be closed again. */
-    void open(ContainerServices services, boolean withStore) {
+    /**
+     * Begins to open the document. If there is no network, the page may be closed again.
+     *
+     * @param disk null for no store
+     */
+    void open(Device disk) {
+        device = disk;
+        openedAt = world.head();
+        ContainerServices services = world.services(link, program);
         ContainerSchema schema = Board.type(release).schema();
         Consumer<Outcome<Container>> online = loaded -> Container.load(services, URL.documentId(), schema, loaded);
-        world.note(name + " opens release " + release + (withStore ? " with a store" : ""));
-        if (!withStore) {
+        world.note(name + " opens release " + release + (disk != null ? " with a store" : ""));
+        if (disk == null) {
             program.turn(() -> online.accept(world.call(name + " opens", program, this::opened, this::notOpened)));
             return;
         }
-        DeviceStore store = user.device.store(program, world.ids, faults, this::kill);
+        DeviceStore store = disk.store(program, world.ids, faults, this::kill);
         program.turn(() -> StoredContainer.open(store, URL, services, schema, online,
                 world.call(name + " opens", program, result -> {
                     stored = result;
@@ -74,7 +88,8 @@ final class Tab {
     }
 
     private void notOpened(Failure failure) {
-        world.oracle.require(failure.retryable() || failure.code() == 410, Invariant.ENDS,
+        world.oracle.require(failure.retryable()
+                || failure.code() == 410 && world.oracle.kept.mayLack(device == null ? openedAt : 0), Invariant.ENDS,
                 () -> "the document does not open: " + failure);
         kill();
     }
@@ -87,29 +102,62 @@ final class Tab {
         });
     }
 
-    private void follow(Container next) {
+    /** Shows a container to the user, and its events to the oracle. */
+    void show(Container next) {
         container = next;
         undo = Board.type(release).recordEdits(next);
-        transactions.clear();
+        steps.clear();
+        hasConnected = false;
         next.onRejectedEdit(edit -> {
             world.note(name + " is rejected: " + edit.reason());
-            world.oracle.rejected(user, edit.reason(),
-                    edit.edits().stream().map(each -> each.operation().toJson()).collect(Collectors.joining()));
+            intents.rejected(edit);
         });
+        next.onEditRefused(edit -> intents.doubt());
         next.subscribe(event -> {
             if (event instanceof ContainerEvent.ListenerFailed failed) {
                 world.oracle.report(new Violation(failed.failure()));
             } else if (event instanceof ContainerEvent.ChannelQuarantined
                     || event instanceof ContainerEvent.OperationUnreadable
-                    || event instanceof ContainerEvent.Closed && next == container && !program.ended()) {
+                    || event instanceof ContainerEvent.Closed && next == container && !program.ended() && !isDraft) {
                 world.oracle.report(new Violation(Invariant.NO_ERRORS, event.toString().replace('[', ' ')));
-            } else if (World.VERBOSE && !(event instanceof ContainerEvent.Sequenced)) {
-                world.note(name + " " + event);
+            } else if (next == container) {
+                on(event);
             }
         });
+    }
+
+    private void on(ContainerEvent event) {
+        if (event instanceof ContainerEvent.Sequenced sequenced) {
+            int number = sequenced.message().sequenceNumber();
+            Oracle.Operation operation = world.oracle.operations.get(number);
+            if (sequenced.local()) {
+                intents.acknowledged.add(number);
+            } else if (operation != null) {
+                steps.received(number, operation.author());
+            }
+            return;
+        } else if (event instanceof ContainerEvent.Saved || event instanceof ContainerEvent.ConnectionChanged) {
+            hasConnected |= container.connectionState() == ConnectionState.CONNECTED;
+            savedAt = world.scheduler.now();
+            // The page may repair something in this turn.
+            program.execute(intents::settleIfSaved);
+        }
+        if (World.VERBOSE) {
+            world.note(name + " " + event);
+        }
+    }
+
+    private void follow(Container next) {
+        show(next);
         next.replaceWhenOutdated(replacement -> {
             world.note(name + " has loaded the document again");
             Container previous = container;
+            // With a store, another page may have sent its edits in another form.
+            world.oracle.require(stored != null || world.oracle.kept.mayLack(previous.sequenceNumber() - 1),
+                    Invariant.HISTORY_IS_KEPT, () -> "a page has had to load the document again");
+            if (stored != null || !replacement.unsent().isEmpty()) {
+                intents.doubt();
+            }
             follow(replacement.container());
             if (stored == null && !replacement.unsent().isEmpty()) {
                 receive(previous, replacement.unsent());
@@ -121,6 +169,7 @@ final class Tab {
         View view = new View(document);
         world.note(name + " gets back " + view.without(world.oracle.latest()) + ": " + edits.getFirst().reason());
         user.returned.addAll(view.names());
+        intents.returned(view);
     }
 
     boolean isOpen() {
@@ -159,6 +208,9 @@ final class Tab {
     void kill() {
         world.note(name + " ends");
         unsaved.forEach(item -> item.abandoned = true);
+        if (device != null && !program.ended()) {
+            device.left.addAll(intents.stored());
+        }
         program.end();
         link.cut();
     }

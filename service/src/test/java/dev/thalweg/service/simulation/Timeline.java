@@ -38,6 +38,7 @@ final class Timeline {
         SequencedMessage message = logged.read();
         Replica.Problem problem = reader.apply(message);
         world.oracle.require(problem == null, Invariant.NO_ERRORS, () -> "a stored operation fails: " + problem);
+        world.oracle.kept.stored(message.sequenceNumber(), message.timestamp());
         if (message.type() == MessageType.OP) {
             String change = world.oracle.sequenced(message.sequenceNumber(), message.clientId(),
                     new View(reader.container()));

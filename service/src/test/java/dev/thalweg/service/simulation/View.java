@@ -4,6 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.Segment;
@@ -16,12 +17,14 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** The items that a user can read in a document, in their order and with their places. */
 final class View {
@@ -31,25 +34,44 @@ final class View {
     static final String BLOCK = "$.name";
     /** The characters of a word with the space after it. */
     static final int WORD = 5;
-    private static final int UUID_LENGTH = 36;
+    /** The places of the rows and the columns of the matrix. */
+    static final String ROWS = "rows";
+    static final String COLUMNS = "columns";
+    /** The kind of increments. Each adds another power of 8, so that the digits of the counter show how often it has each. */
+    static final char INCREMENT = 'i';
+    static final int MAX_INCREMENTS = 16;
 
     /**
      * One occurrence of an item.
      *
      * @param place  the column, card, block, cell or key that has it
      * @param parent the item with which it is removed, or null
-     * @param color  that of a word with its suggestions declined, or null
+     * @param style  the status of a card, the colour of a word with its suggestions declined, or null
      */
-    record Entry(String name, String part, String place, String parent, JsonValue color,
+    record Entry(String name, String part, String place, String parent, JsonValue style,
             List<SuggestionOracle.Mark> marks) {
         /** Returns whether its place has room for only one item. */
         boolean isValue() {
-            return place.contains("/");
+            return isPlaceOfValue(place);
+        }
+
+        boolean isCard() {
+            return View.isCard(name);
+        }
+
+        /** Returns the name of the list in which it has its position. Blocks and words are in that of their card. */
+        String list() {
+            return part.equals(Board.COMMENTS) ? name : isValue() || parent == null ? place : parent;
+        }
+
+        /** Returns the items with which it is removed. A cell has two. */
+        List<String> owners() {
+            return parent == null ? List.of() : part.equals(Board.MATRIX) ? List.of(place.split("/")) : List.of(parent);
         }
 
         @Override
         public String toString() {
-            return name + " in " + place + (color == null ? "" : " " + color) + (marks.isEmpty() ? "" : " " + marks);
+            return name + " in " + place + (style == null ? "" : " " + style) + (marks.isEmpty() ? "" : " " + marks);
         }
     }
 
@@ -58,10 +80,9 @@ final class View {
     /** The threads that are on other words than their own. */
     final List<String> jumped = new ArrayList<>();
 
-    /** The items of cards that a repair has kept with a new identifier, next to the restored ones. They are no entries. */
-    final List<String> renamed = new ArrayList<>();
     /** The keys that hold null. */
     final List<String> omitted = new ArrayList<>();
+    final Map<String, Handle> texts = new HashMap<>();
     private final Map<String, Entry> byName = new LinkedHashMap<>();
 
     View(Container container) {
@@ -75,6 +96,9 @@ final class View {
         }
         if (parts.get(Board.MATRIX) instanceof SharedMatrix matrix) {
             readMatrix(matrix);
+        }
+        if (parts.get(Board.COUNTER) instanceof SharedCounter counter) {
+            readCounter(counter.value());
         }
         for (String part : List.of(Board.MAP, Board.NOTES)) {
             if (parts.get(part) instanceof SharedMap map) {
@@ -101,9 +125,30 @@ final class View {
         return value instanceof JsonString string ? string.value() : String.valueOf(value);
     }
 
+    static String name(char kind, int number) {
+        return kind + String.valueOf(1000 + number).substring(1);
+    }
+
+    static boolean isCard(String name) {
+        return name.length() == WORD - 1 && name.charAt(0) == 'c';
+    }
+
+    static boolean isPlaceOfValue(String place) {
+        return place.indexOf('/') >= 0;
+    }
+
+    static boolean isKey(String place) {
+        return place.startsWith(Board.MAP + "/") || place.startsWith(Board.NOTES + "/");
+    }
+
     private void readCard(Container container, TreeNode card, String column) {
         String name = text(card.value("id"));
-        add(name, Board.TREE, column, column);
+        TreeNode status = card.get("status");
+        add(new Entry(name, Board.TREE, column, column, JsonValue.of(status.type() + " " + status.value("hours")),
+                List.of()));
+        if (isCard(name)) {
+            texts.put(name, Handle.read(card.value("text")));
+        }
         for (String field : Board.FIELDS) {
             if (card.keys().contains(field)) {
                 add(text(card.value(field)), Board.TREE, name + "/" + field, name);
@@ -140,16 +185,36 @@ final class View {
         }
     }
 
-    /* The first cell of a row has its name. */
+    /* The first cell of a row or column has its name. */
     private void readMatrix(SharedMatrix matrix) {
-        for (int row = 0; row < matrix.rowCount(); row++) {
-            String name = matrix.getCell(row, 0) == null ? "a row without a name" : text(matrix.getCell(row, 0));
-            add(name, Board.MATRIX, Board.MATRIX, null);
+        for (int column = 1; column < matrix.colCount(); column++) {
+            add(text(matrix.getCell(0, column)), Board.MATRIX, COLUMNS, null);
+        }
+        for (int row = 1; row < matrix.rowCount(); row++) {
+            String name = text(matrix.getCell(row, 0));
+            add(name, Board.MATRIX, ROWS, null);
             for (int column = 1; column < matrix.colCount(); column++) {
                 if (matrix.getCell(row, column) != null) {
-                    add(text(matrix.getCell(row, column)), Board.MATRIX, name + "/" + column, name);
+                    add(text(matrix.getCell(row, column)), Board.MATRIX, name + "/" + text(matrix.getCell(0, column)),
+                            name);
                 }
             }
+        }
+    }
+
+    /* An increment that is taken back twice counts as doubled, too. */
+    private void readCounter(long value) {
+        long rest = value;
+        for (int digit = 0; rest != 0; digit++) {
+            int times = Math.floorMod(rest + 3, 8) - 3;
+            String name = name(INCREMENT, digit);
+            for (int i = 0; i < times; i++) {
+                add(name, Board.COUNTER, Board.COUNTER + "/" + name, null);
+            }
+            if (times < 0) {
+                doubled.add(name);
+            }
+            rest = (rest - times) / 8;
         }
     }
 
@@ -169,18 +234,10 @@ final class View {
     }
 
     private void add(Entry entry) {
-        if (isGenerated(entry.name()) || entry.parent() != null && isGenerated(entry.parent())) {
-            renamed.add(entry.name());
-            return;
-        }
         entries.add(entry);
         if (byName.putIfAbsent(entry.name(), entry) != null) {
             doubled.add(entry.name());
         }
-    }
-
-    private static boolean isGenerated(String id) {
-        return id.length() == UUID_LENGTH;
     }
 
     Set<String> names() {
@@ -196,13 +253,84 @@ final class View {
         return entries.stream().filter(entry -> !other.has(entry.name())).toList();
     }
 
-    /** Returns whether an item, or one that contains it, has a name that meets a condition. */
-    boolean within(Entry entry, Predicate<String> condition) {
-        return condition.test(entry.name()) || entry.parent() != null && within(byName.get(entry.parent()), condition);
+    /** Returns the name of the value in a place, or null. */
+    String valueAt(String place) {
+        return entries.stream().filter(entry -> entry.place().equals(place)).map(Entry::name).findFirst().orElse(null);
     }
 
-    /** Returns the entries that a restore changes. */
-    List<Entry> withoutComments() {
-        return entries.stream().filter(entry -> !entry.part().equals(Board.COMMENTS)).toList();
+    /** Returns the names of an item and of all that contain it. */
+    List<String> lineage(Entry entry) {
+        List<String> names = new ArrayList<>(List.of(entry.name()));
+        entry.owners().forEach(owner -> names.addAll(lineage(byName.get(owner))));
+        return names;
+    }
+
+    /** Returns the items that only one view has or that differ, and the places of those that are values. */
+    Set<String> changes(View other) {
+        Set<String> changes = new HashSet<>();
+        for (View view : List.of(this, other)) {
+            for (Entry entry : view.entries) {
+                if (!entry.equals((view == this ? other : this).byName.get(entry.name()))) {
+                    changes.add(entry.name());
+                    if (entry.isValue()) {
+                        changes.add(entry.place());
+                    }
+                }
+            }
+        }
+        return changes;
+    }
+
+    /** Returns the same, and the other items of each list in which these have another order. */
+    Set<String> changesAndMoves(View other) {
+        Set<String> changes = changes(other);
+        Map<String, List<Entry>> others = other.lists(changes);
+        lists(changes).forEach((key, list) -> {
+            if (!list.equals(others.get(key))) {
+                list.forEach(entry -> changes.add(entry.name()));
+            }
+        });
+        changes.addAll(doubled);
+        changes.addAll(other.doubled);
+        return changes;
+    }
+
+    /**
+     * Returns how another view differs, including the order of items, or null if it does not.
+     *
+     * @param except items and places that are left out with all that they contain, as are those that a view has twice
+     */
+    String difference(View actual, Set<String> except) {
+        if (entries.equals(actual.entries)) {
+            return null;
+        }
+        Set<String> open = new HashSet<>(except);
+        List.of(doubled, actual.doubled).forEach(open::addAll);
+        Set<String> ignored = new HashSet<>();
+        for (View view : List.of(this, actual)) {
+            for (Entry entry : view.entries) {
+                if (open.contains(entry.place()) || !Collections.disjoint(open, view.lineage(entry))
+                        || entry.place().equals(BETWEEN) && open.stream().anyMatch(name -> name.startsWith("b"))) {
+                    ignored.add(entry.name());
+                }
+            }
+        }
+        Map<String, List<Entry>> expected = lists(ignored);
+        Map<String, List<Entry>> found = actual.lists(ignored);
+        Set<Map.Entry<String, List<Entry>>> common = new HashMap<>(expected).entrySet();
+        common.retainAll(found.entrySet());
+        expected.entrySet().removeAll(common);
+        found.entrySet().removeAll(common);
+        return expected.equals(found) ? null : "; expected " + expected.values() + ", was " + found.values();
+    }
+
+    private Map<String, List<Entry>> lists(Set<String> ignored) {
+        Map<String, List<Entry>> lists = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (!ignored.contains(entry.name())) {
+                lists.computeIfAbsent(entry.list(), absent -> new ArrayList<>()).add(entry);
+            }
+        }
+        return lists;
     }
 }

@@ -13,11 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One run: a service, a backend, and three users with two tabs each. */
 final class World {
@@ -25,26 +26,31 @@ final class World {
     static final int TABS = 6;
     /** Whether the trace has all messages and events. */
     static final boolean VERBOSE = Boolean.getBoolean("thalweg.simulation.verbose");
-
-    private static final int PATIENCE_MILLIS = 300_000;
+    static final int PATIENCE_MILLIS = 300_000;
 
     private record Call(String name, Scheduler.Program caller) {}
 
     final Scheduler scheduler = new Scheduler();
     final LoopbackIds ids = new LoopbackIds(1);
-    final Oracle oracle = new Oracle();
+    final Oracle oracle = new Oracle(scheduler::now);
     final Database database = new Database(scheduler, new Timeline(this)::written);
     final List<Link> links = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
+    final List<Change> changes = new ArrayList<>();
     final Backend backend;
+    final Jobs jobs;
     final Drafts drafts = new Drafts(this);
     Node node;
     /** The release of the service and the backend. */
     int release = 1;
+    /** Whether the current step is {@linkplain Step#isAimed aimed}. */
+    boolean aimed;
 
     private final List<User> users = List.of(new User("ada", Role.EDITOR), new User("bob", Role.EDITOR),
             new User("cy", Role.EDITOR));
     private final Tab[] tabs = new Tab[TABS];
+    /* The pages that were opened on a copy of a store. */
+    private final List<Tab> copies = new ArrayList<>();
     private final boolean[] offline = new boolean[TABS];
     private final List<Call> calls = new ArrayList<>();
     /* The release that new pages load. It can be ahead of the service's. */
@@ -55,6 +61,7 @@ final class World {
     World() {
         node = new Node(this, Rules.NONE);
         backend = new Backend(this);
+        jobs = new Jobs(this, backend.user);
     }
 
     /** Creates the document. */
@@ -114,18 +121,41 @@ final class World {
 
     /** Returns a tab, which is opened first if necessary. Both of Ada's have a store, and one of each other user. */
     Tab tab(int slot) {
+        return tab(slot, tab -> {});
+    }
+
+    /** @param prepare receives a new tab before it opens the document */
+    Tab tab(int slot, Consumer<Tab> prepare) {
         if (tabs[slot] == null || tabs[slot].program.ended()) {
             Tab tab = new Tab(this, user(slot) + "/" + slot, user(slot), pageRelease);
             tabs[slot] = tab;
             tab.link.setOffline(offline[slot]);
-            tab.open(services(tab.link, tab.program), slot != 2 && slot != 4);
+            prepare.accept(tab);
+            tab.open(slot == 2 || slot == 4 ? null : user(slot).device);
             scheduler.until(() -> tab.isOpen() || tab.program.ended(), 300);
         }
         return tabs[slot];
     }
 
-    private List<Tab> runningTabs() {
-        return Arrays.stream(tabs).filter(Objects::nonNull).filter(tab -> !tab.program.ended()).toList();
+    List<Tab> runningTabs() {
+        return Stream.concat(Arrays.stream(tabs), copies.stream()).filter(tab -> tab != null && !tab.program.ended())
+                .toList();
+    }
+
+    /** Returns what another page has edited last if the step is aimed, and otherwise nothing. */
+    Set<String> aim(Tab tab) {
+        return changes.reversed().stream().filter(change -> aimed && change.tab != tab).map(change -> change.context)
+                .findFirst().orElse(Set.of());
+    }
+
+    /** Opens a copy of a user's store on another device, where it sends the same pending edits. */
+    boolean copyStore(int slot) {
+        Tab tab = new Tab(this, user(slot) + "/copy", user(slot), pageRelease);
+        copies.forEach(Tab::kill);
+        copies.clear();
+        copies.add(tab);
+        tab.open(user(slot).device.copy(runningTabs()));
+        return true;
     }
 
     boolean setOffline(int slot, boolean value) {
@@ -156,12 +186,13 @@ final class World {
         return changes;
     }
 
-    /** Lets a day pass in which all are offline. Some tabs stay offline. */
-    boolean expire(Random random) {
+    /** Lets time pass in which all are offline. Some tabs stay offline. */
+    boolean expire(long millis, Random random) {
+        copies.forEach(Tab::kill);
         for (int slot = 0; slot < TABS; slot++) {
             setOffline(slot, true);
         }
-        boolean done = backend.expire();
+        boolean done = backend.expire(millis);
         for (int slot = 0; slot < TABS; slot++) {
             setOffline(slot, random.nextInt(4) == 0);
         }
@@ -268,13 +299,12 @@ final class World {
     private void compareReaders() {
         CompletableFuture<View> replica = node.run(document -> new View(document.replica().container()));
         Tab newcomer = new Tab(this, "a new client", backend.user, release);
-        newcomer.open(services(newcomer.link, newcomer.program), false);
+        newcomer.open(null);
         backend.openAll();
         await(replica::isDone);
-        backend.project();
         await(newcomer::isIdle);
         oracle.read("the replica", head(), replica.join());
-        oracle.read("the projection", head(), backend.projected());
+        jobs.finish();
         newcomer.look();
         newcomer.container.object(Board.MAP, SharedMap.TYPE).forEach((key, value) -> {
             if (Handle.read(value) != null) {

@@ -1,0 +1,170 @@
+package dev.thalweg.service.simulation;
+
+import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.RejectedEdit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The changes of one page on which the service has yet to decide, and the checks of its decisions. */
+final class Intents {
+    /** Oldest first. They expire when the page has nothing left to send. */
+    final List<Change> pending = new ArrayList<>();
+    /** The sequence numbers of the operations that the page has seen acknowledged. */
+    final Set<Integer> acknowledged = new HashSet<>();
+
+    private final World world;
+    private final Oracle oracle;
+    private final Tab tab;
+    /* What rejections have taken back of the pending changes, or null if that is unknown. */
+    private Set<String> withdrawn = new HashSet<>();
+    /* The changes that have expired since the page last wrote to its store, which still has them as pending. */
+    private final List<Change> expired = new ArrayList<>();
+    private long expiredAt;
+
+    Intents(World world, Tab tab) {
+        this.world = world;
+        this.tab = tab;
+        oracle = world.oracle;
+    }
+
+    /** Begins the record of an edit. */
+    Change begin(Container container, View before) {
+        return new Change(tab, container, before,
+                pending.isEmpty() ? container.sequenceNumber() : pending.getFirst().seen);
+    }
+
+    /** Returns the changes that the page may send: its own, and those that others have left in its store. */
+    List<Change> sendable() {
+        List<Change> all = new ArrayList<>(tab.device == null ? List.of() : tab.device.left);
+        all.addAll(pending);
+        return all;
+    }
+
+    /** Returns the changes that its store may have as pending. */
+    List<Change> stored() {
+        List<Change> all = new ArrayList<>(tab.device.writtenAt(tab.program) > expiredAt + 1 ? List.of() : expired);
+        all.addAll(pending);
+        return all;
+    }
+
+    /** Returns what the operations of others have touched after a sequence number, as far as the page has them. */
+    Set<String> concurrent(int after) {
+        return oracle.touched(after, tab.container.sequenceNumber(),
+                (number, author) -> author.tab() != tab || tab.device != null && !acknowledged.contains(number));
+    }
+
+    /** Notes that unknown changes were taken back. */
+    void doubt() {
+        withdrawn = null;
+        tab.steps.doubtAll();
+    }
+
+    /** Lets the changes expire if the service has decided on all. */
+    void settleIfSaved() {
+        if (tab.container.dirty() || tab.container.connectionState() != ConnectionState.CONNECTED || tab.isDraft) {
+            return;
+        }
+        if (!pending.isEmpty()) {
+            requireStored(tab.container.sequenceNumber());
+            if (tab.device != null) {
+                List<Change> unwritten = stored();
+                expired.clear();
+                expired.addAll(unwritten);
+                expiredAt = world.scheduler.now();
+            }
+            pending.clear();
+        }
+        withdrawn = new HashSet<>();
+        if (tab.device != null) {
+            tab.device.forgetLeftIfSent(world.runningTabs());
+        }
+    }
+
+    /** Checks that a point has what the user saw after the last change, except where others have edited since. */
+    void requireStored(int point) {
+        if (withdrawn == null || pending.isEmpty()) {
+            return;
+        }
+        Set<String> open = concurrent(pending.getFirst().seen);
+        open.addAll(withdrawn);
+        oracle.requireSame(pending.getLast().after, oracle.at(point), open, Invariant.AS_INTENDED,
+                "the result of the edits of " + tab);
+        if (withdrawn.isEmpty() && !tab.isDraft) {
+            oracle.requireRepaired(pending);
+        }
+    }
+
+    /** Notes that returned work cannot show what its user has overwritten or removed in another tab of the device. */
+    void returned(View work) {
+        List<Change> changes = sendable();
+        for (Change change : changes) {
+            for (View.Entry entry : change.after.without(change.before)) {
+                Oracle.Item item = oracle.item(entry.name());
+                if (item != null && !work.has(item.name)) {
+                    item.dropped |= changes.stream().anyMatch(other -> other.tab != change.tab
+                            && (other.writes.contains(entry.place()) || change.after.lineage(entry).stream()
+                                    .anyMatch(name -> other.before.has(name) && !other.after.has(name))));
+                }
+            }
+        }
+    }
+
+    /** Checks that the service had a reason to reject this very edit, and takes it back. */
+    void rejected(RejectedEdit edit) {
+        int batch = tab.container.batchOrder().rejected();
+        Change known = pending.stream().filter(change -> change.hasBatch(tab.container, batch)).findFirst().orElse(null);
+        Link.Refusal refusal = tab.link.refusals.get(edit.reason());
+        List<Change> candidates = known == null ? sendable() : List.of(known);
+        oracle.rejected(tab.user, edit);
+        // Uploads and repairs are no changes.
+        boolean justified = refusal != null && (known == null && refusal.restricts()
+                || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));
+        oracle.require(justified, Invariant.PERMITTED_IS_ACCEPTED,
+                () -> "an edit of " + tab + " was rejected: " + edit.reason());
+        if (known != null && pending.size() <= 16) {
+            withdraw(known);
+        } else if (!tab.isDraft) {
+            // Of many pending edits, all that the token does not permit are taken back at once.
+            doubt();
+        }
+    }
+
+    private boolean isForbidden(Change change, String reason, Link.Refusal refusal) {
+        if (reason.startsWith(Board.REASON)) {
+            return reason.endsWith("closed") ? refusal.closed()
+                    : change.context.stream().anyMatch(Oracle::isForbidden);
+        } else if (reason.endsWith("removed for good")) {
+            return change.context.stream().anyMatch(oracle.kept::mayBeCollected);
+        }
+        Set<String> concurrent = oracle.touched(change.seen, world.head(), (number, author) -> author.tab() != tab);
+        boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
+                || !Collections.disjoint(change.context, concurrent);
+        if (reason.startsWith("The suggestion was decided")) {
+            return change.decides && overtaken;
+        }
+        boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
+        return change.invalid && world.hasRules() || change.parts.stream().anyMatch(
+                part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
+    }
+
+    /* A later change may need a rejected one if it concerns the same items. All others must stay. */
+    private void withdraw(Change rejected) {
+        List<Change> changes = new ArrayList<>(List.of(rejected));
+        Set<String> touched = new HashSet<>(rejected.touched);
+        for (Change later : pending.subList(pending.indexOf(rejected) + 1, pending.size())) {
+            if (!Collections.disjoint(later.context, touched)
+                    || later.upgrades && changes.stream().anyMatch(change -> change.upgrades)) {
+                changes.add(later);
+                touched.addAll(later.touched);
+            }
+        }
+        if (withdrawn != null) {
+            withdrawn.addAll(touched);
+        }
+        tab.steps.withdrawn(changes, touched);
+    }
+}
