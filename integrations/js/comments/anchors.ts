@@ -1,11 +1,15 @@
 // The anchors of the threads of one text. They are stored as intervals, and followed here too, because an interval does not
 // tell when it loses its words.
 
+import type { Span } from "../internal/blocks.js";
 import type { Edit } from "../thalweg-local.js";
 import type { IntervalCollection, SharedString } from "../thalweg-string.js";
 import { Characters, replacementsOf, type TextRange } from "./characters.js";
 import { Anchor, Insertions } from "./following.js";
 import { firstOf, type Quotation, type Store } from "./store.js";
+
+/* How many suggested insertions are remembered. */
+const MAX_SUGGESTED = 1000;
 
 /** What comments need of a service document. */
 export interface CommentedContainer {
@@ -28,6 +32,8 @@ export class Anchors {
     #all: Anchor[] | undefined;
     /* Texts without threads cost nothing. */
     #characters: Characters | undefined;
+    /* What has been inserted as a suggestion. The words of a suggested move are at their new place before they are deleted. */
+    readonly #suggested = new Set<string>();
     /* The threads that have changed in the store. */
     readonly #stale = new Set<string>();
     /* The intervals that were changed elsewhere, and whether by another client. */
@@ -80,7 +86,9 @@ export class Anchors {
     get characters(): Characters {
         if (!this.#characters) {
             const text = this.text.collaborative();
-            this.#characters = new Characters(text.contents());
+            const contents = text.contents();
+            this.#characters = new Characters(contents);
+            this.#rememberSuggested(contents);
             text.on("changed", ({ edits, local }) => this.#follow(edits, local));
         }
         return this.#characters;
@@ -167,6 +175,24 @@ export class Anchors {
         return anchor;
     }
 
+    #rememberSuggested(edits: readonly Edit[]): void {
+        const isSuggested = (edit: Edit) => "insert" in edit && (edit as Span).attributes?.$insertion !== undefined;
+        for (const { inserted } of edits.some(isSuggested) ? replacementsOf(edits.map((edit) => (isSuggested(edit) ? edit : { retain: 1 }))) : []) {
+            if (inserted.trim().length > 1 && this.#suggested.add(inserted.trim()).size > MAX_SUGGESTED) {
+                this.#suggested.delete(this.#suggested.values().next().value!);
+            }
+        }
+    }
+
+    /* Returns the suggested insertions that have the words of a thread, as if they had just been made. */
+    #suggestedCopies(words: string): Insertions {
+        const copies = [...this.#suggested].flatMap((inserted) => {
+            const at = inserted.includes(words) ? this.characters.findOnce(inserted) : undefined;
+            return at === undefined ? [] : [{ from: at, to: at, at, inserted }];
+        });
+        return new Insertions(this.characters, copies.sort((one, other) => one.at - other.at));
+    }
+
     #follow(edits: readonly Edit[], local: boolean): void {
         const { characters } = this;
         const replacements = replacementsOf(edits);
@@ -178,10 +204,15 @@ export class Anchors {
         // A typed letter brings words back only at their place.
         const isTyping = replacements.length === 1 && last.inserted.length <= 1;
         const affected: Anchor[] = [];
+        const deleted = new Map<Anchor, string>();
         for (const anchor of this.#all ??= [...this.#byId.values()]) {
             const isTouched = anchor.from <= end && anchor.to >= start;
             if (isTouched) {
+                const words = this.#suggested.size > 0 && !anchor.gone ? characters.slice(anchor.from, anchor.to) : "";
                 const outcome = anchor.follow(characters, replacements);
+                if (words !== "" && anchor.from === anchor.to) {
+                    deleted.set(anchor, words.trim());
+                }
                 if (outcome === "moved") {
                     this.#move(anchor, local);
                 }
@@ -200,13 +231,14 @@ export class Anchors {
         const insertions = new Insertions(characters, replacements);
         for (const anchor of affected) {
             const isNear = anchor.from <= last.at + 1 && last.at - anchor.to <= anchor.quotation.quote.length;
-            if (!isTyping || isNear) {
-                if (anchor.recover(insertions)) {
+            if (!isTyping || isNear || deleted.has(anchor)) {
+                if (anchor.recover(insertions) || deleted.has(anchor) && anchor.recover(this.#suggestedCopies(deleted.get(anchor)!))) {
                     this.#move(anchor, local);
                 }
                 this.#check(anchor);
             }
         }
+        this.#rememberSuggested(edits);
         if (!local && this.#sliding.size > 0) {
             this.#schedule();
         }

@@ -7,7 +7,7 @@ import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextS
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { hash } from "./hash.js";
 import type { ContentOptions, Policy } from "./safe.js";
-import { hasSuggestionKeys, type Suggester } from "./suggested.js";
+import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } from "./suggested.js";
 
 const UNDO_PAUSE_MILLIS = 500;
 /* Keyboards on Android compose every word, and a service document receives nothing during a hold. */
@@ -100,6 +100,8 @@ export class Binding {
     readonly text: CollaborativeText;
     readonly #isReadOnly: () => boolean;
     readonly #undo: TextUndo;
+    /* It has the same steps, and is used while the user suggests. */
+    readonly #history: SuggestingUndo | undefined;
     readonly #cursors: Cursors | undefined;
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
@@ -107,11 +109,14 @@ export class Binding {
     /* The origin of edits that can be undone here, but that the editor has not made. */
     readonly #adopted = {};
     #lastEdit = 0;
-    #undone: readonly Edit[] | undefined;
+    /* The changes of the running undo or redo. */
+    #undone: (readonly Edit[])[] | undefined;
     /* The changes that the text has and the editor lacks, because they would end a composition. */
     #delayed: (readonly Edit[])[] = [];
     /* Whether they include struck text, which stays before what the user types at its place. */
     #striking = false;
+    /* Whether they wait for the end of a command. */
+    #hiding = false;
     #release: (() => void) | undefined;
     #holdTimer: ReturnType<typeof setTimeout> | undefined;
     #composing = false;
@@ -123,24 +128,33 @@ export class Binding {
         this.text = collaborativeText(options.text);
         this.#isReadOnly = readOnlyCheck(options, suggester);
         this.#undo = this.text.undoManager([this, this.#adopted]);
+        this.#history = suggester?.undoManager();
         const channel = container ? presenceChannel(container) : session && sessionChannel(session);
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
         this.#cursors = channel && new Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
-        this.#ends.push(this.text.on("changed", ({ edits, origin }) => {
+        this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             this.#cursors?.edited(edits);
-            if (origin === this.#undo) {
-                this.#undone = edits;
+            if (origin === this.#undo || origin === this.#adopted) {
+                this.#undone?.push(edits);
+            }
+            if (origin === this.#undo || local && origin === undefined) {
+                // This may have reverted a step: it can be an undo of the document, or a rejection.
+                this.#history?.clear();
+            } else if (origin !== this && origin !== this.#adopted) {
+                this.#history?.follow(edits);
             }
             if (origin !== this && origin !== this.#unrecorded) {
                 this.#changed(this.#checked(edits));
             }
         }));
         if (suggester) {
-            const record = (step: (origin: unknown) => void) => {
+            const record = (step?: Adopted) => {
                 this.stopCapturing();
-                step(this.#adopted);
-                this.stopCapturing();
+                if (step) {
+                    this.#recorded(step.edits, step.isDecision, () => step.write(this.#adopted));
+                    this.stopCapturing();
+                }
             };
             suggester.editors.add(record);
             this.#ends.push(() => suggester.editors.delete(record));
@@ -264,12 +278,13 @@ export class Binding {
      * Writes an edit of the user. Edits without a pause of 500 ms, and those of one composition, are one undo step.
      *
      * @param undoable false for an edit that undo leaves alone
+     * @param moved whether it inserts what was deleted elsewhere
      */
-    apply(edits: readonly Edit[], undoable = true): void {
+    apply(edits: readonly Edit[], undoable = true, moved = false): void {
         if (undoable) {
             const now = Date.now();
             if (now - this.#lastEdit > UNDO_PAUSE_MILLIS && !(this.#composed && (this.#composing || this.#release))) {
-                this.#undo.stopCapturing();
+                this.stopCapturing();
             }
             this.#composed = this.#composing;
             this.#lastEdit = now;
@@ -280,45 +295,81 @@ export class Binding {
             own = transformEdits(own, others, !this.#striking);
             return remaining;
         });
-        const { stored = own, correction = [] } = this.suggester?.translate(own) ?? {};
+        const { stored = own, correction = [] } = this.suggester?.translate(own, moved) ?? {};
         if (correction.length > 0) {
             // It comes before the changes that listeners of the text make.
             this.#delayed.push(correction);
             this.#striking = true;
         }
-        this.text.apply(stored, { origin: undoable ? this : this.#unrecorded });
-        if (correction.length > 0 && !this.#hasDraft()) {
+        const origin = undoable ? this : this.#unrecorded;
+        this.#recorded(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
+        if (correction.length > 0 && !this.#hasDraft() && !this.#hiding) {
             this.#showDelayed();
         }
     }
 
+    #recorded(edits: readonly Edit[], isDecision: boolean, write: () => void): void {
+        try {
+            this.#history?.record(edits, isDecision);
+            write();
+        } catch (error) {
+            // The steps may no longer fit the text.
+            this.#history?.clear();
+            throw error;
+        }
+    }
+
+    /** Runs a command while the editor lacks some struck text. No changes may be delayed. */
+    without(removal: readonly Edit[], back: readonly Edit[], command: () => void): void {
+        this.editor.changed(removal);
+        this.#delayed.push(back);
+        this.#striking = this.#hiding = true;
+        try {
+            command();
+        } finally {
+            this.#hiding = false;
+            this.#showDelayed();
+        }
+    }
+
+    #suggestingUndo(): SuggestingUndo | undefined {
+        return this.suggester?.suggesting() ? this.#history : undefined;
+    }
+
     get canUndo(): boolean {
-        return !this.readOnly && this.#undo.canUndo;
+        return !this.readOnly && (this.#suggestingUndo()?.canRevert(false) ?? this.#undo.canUndo);
     }
 
     get canRedo(): boolean {
-        return !this.readOnly && this.#undo.canRedo;
+        return !this.readOnly && (this.#suggestingUndo()?.canRevert(true) ?? this.#undo.canRedo);
     }
 
     stopCapturing(): void {
         this.#undo.stopCapturing();
+        this.#history?.stopCapturing();
     }
 
     undo(): boolean {
-        return this.canUndo && this.#revert(() => this.#undo.undo());
+        return this.canUndo && this.#revert(false);
     }
 
     redo(): boolean {
-        return this.canRedo && this.#revert(() => this.#undo.redo());
+        return this.canRedo && this.#revert(true);
     }
 
-    #revert(revert: () => boolean): boolean {
+    #revert(again: boolean): boolean {
         this.#composed = false;
         this.#showDelayed();
+        const history = this.#suggestingUndo();
+        const changes: (readonly Edit[])[] = this.#undone = [];
+        this.stopCapturing();
+        const changed = history ? history.revert(again, this.#adopted) : again ? this.#undo.redo() : this.#undo.undo();
+        this.stopCapturing();
         this.#undone = undefined;
-        const changed = revert();
-        if (this.#undone !== undefined) {
-            this.#selectChange(this.#undone);
+        // A suggestion is written in several changes, of which the last can only remove an attribute.
+        const last = changes.findLast((edits) => edits.some((edit) => !("retain" in edit))) ?? changes.at(-1);
+        if (last) {
+            this.#selectChange(last);
         }
         return changed;
     }

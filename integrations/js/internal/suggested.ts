@@ -10,11 +10,32 @@ export function hasSuggestionKeys(edits: readonly Edit[]): boolean {
     return edits.some((edit) => "attributes" in edit && Object.keys(edit.attributes ?? {}).some(isSuggestionKey));
 }
 
-/** What is stored for an edit that is only suggested. */
+/** What is stored for an edit of a text with suggestions. */
 export interface Translation {
     readonly stored: readonly Edit[];
     /** What turns the result of the edit into that of `stored`, apart from tags: above all, it brings struck text back. */
     readonly correction: readonly Edit[];
+}
+
+/** The steps of one editor, which are undone by suggestions. */
+export interface SuggestingUndo {
+    /** Adds edits that are about to be applied. */
+    record(stored: readonly Edit[], isDecision?: boolean): void;
+    /** Follows a change that is no step. */
+    follow(edits: readonly Edit[]): void;
+    stopCapturing(): void;
+    clear(): void;
+    canRevert(again: boolean): boolean;
+    /** Undoes, or with `again` redoes, the latest step that still has an effect. Returns whether there was one. */
+    revert(again: boolean, origin: unknown): boolean;
+}
+
+/** An undo step that an editor has not made itself. */
+export interface Adopted {
+    /** What it changes. */
+    readonly edits: readonly Edit[];
+    readonly isDecision: boolean;
+    write(origin: unknown): void;
 }
 
 /** What a binding needs of a `Suggestions`. */
@@ -23,10 +44,14 @@ export interface Suggester {
     readonly part: string | undefined;
     /** Whether the user may edit or suggest. */
     writable(): boolean;
-    /** Returns undefined unless the user is suggesting. */
-    translate(edits: readonly Edit[]): Translation | undefined;
-    /** The open editors. Each runs a function as one of its undo steps, with the origin for its edits. */
-    readonly editors: Set<(step: (origin: unknown) => void) => void>;
+    suggesting(): boolean;
+    /** @param moved whether the edits insert what was deleted elsewhere, with the tags that it had there */
+    translate(edits: readonly Edit[], moved: boolean): Translation;
+    /** Applies what `translate` has returned. */
+    write(stored: readonly Edit[], origin: unknown): void;
+    undoManager(): SuggestingUndo;
+    /** The open editors. Each ends its undo step, and adds the given one. */
+    readonly editors: Set<(step?: Adopted) => void>;
 }
 
 export const suggesters = new WeakMap<object, Suggester>();

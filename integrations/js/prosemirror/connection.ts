@@ -5,13 +5,16 @@ import { EditorState, PluginKey, Selection, TextSelection, type Transaction } fr
 import { Transform, type Step } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { Binding, type BindingOptions } from "../internal/binding.js";
+import type { Span } from "../internal/blocks.js";
 import { caretElement, selectionColor } from "../internal/cursors.js";
 import { transformPosition } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
 import type { Suggester } from "../internal/suggested.js";
 import type { Edit } from "../thalweg-local.js";
 import { Mirror } from "./mirror.js";
+import { taggedUnits, type Excerpt, type Paste } from "./moves.js";
 import { replaceChildren } from "./steps.js";
+import { storedUnits } from "./units.js";
 import { write, writeSimple } from "./write.js";
 
 export interface PluginState {
@@ -35,6 +38,7 @@ export class Connection {
     attached = false;
     /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
     #passing = false;
+    #paste: Paste | undefined;
 
     constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, suggester: Suggester | undefined) {
         const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
@@ -70,6 +74,51 @@ export class Connection {
 
     #isCurrent(): boolean {
         return this.view.state.doc === this.mirror.doc;
+    }
+
+    /** Whether the editor and the mirror show the present text, so that positions can be converted. */
+    get hasText(): boolean {
+        return this.#isCurrent() && this.#mirrorsText();
+    }
+
+    #mirrorsText(): boolean {
+        return !this.binding.delaying && this.mirror.length === this.binding.text.length;
+    }
+
+    /** Returns what is selected, unless the editor lacks the present text. */
+    excerpt({ ranges }: Selection): Excerpt | undefined {
+        const { mirror } = this;
+        if (!this.hasText) {
+            return undefined;
+        }
+        const ends = ranges.flatMap(({ $from, $to }) => [$from.pos, $to.pos]).sort((one, other) => one - other);
+        const region = mirror.around(mirror.leafAt(ends[0]!), mirror.leafAt(ends.at(-1)!));
+        const units = storedUnits(mirror, region).units.filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
+        return { units, tagged: taggedUnits(mirror, region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
+    }
+
+    /** Announces that the next change in this turn comes from the clipboard or from dragging. */
+    expectPaste(paste: Paste): void {
+        this.#paste = paste;
+        queueMicrotask(() => (this.#paste = undefined));
+    }
+
+    /**
+     * Runs a command while the editor lacks some text, and returns whether it has applied.
+     *
+     * @param passing whether the caret goes behind the text if that comes back at it
+     */
+    without(removal: readonly Edit[], back: readonly Edit[], passing: boolean, command: () => boolean | void): boolean {
+        let applied = false;
+        try {
+            this.binding.without(removal, back, () => {
+                applied = command() === true;
+                this.#passing = passing;
+            });
+        } finally {
+            this.#passing = false;
+        }
+        return applied;
     }
 
     /** Shows the text in a new plugin view. The application cannot dispatch yet if that is part of a new editor view. */
@@ -110,14 +159,17 @@ export class Connection {
     }
 
     #write(steps: readonly Step[], doc: Node, undoable: boolean): void {
-        const { mirror } = this;
+        const { mirror, binding } = this;
+        const paste = this.#paste;
+        this.#paste = undefined;
         try {
-            const typed = steps.length === 1 ? writeSimple(mirror, steps[0]!, doc) : undefined;
+            const typed = steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
             if (typed) {
-                this.binding.apply(typed, undoable);
+                binding.apply(typed, undoable);
                 return;
             }
-            const { edits, revision, exact } = write(mirror, steps, doc);
+            const contents = (from: number, to: number) => (this.#mirrorsText() ? binding.text.contents(from, to) as Span[] : []);
+            const { edits, revision, exact, moves } = write(mirror, steps, doc, { contents, paste });
             // The text cannot hold everything, for example a link that runs a script. All editors must show the same.
             const corrected = new Transform(doc);
             if (!exact) {
@@ -126,7 +178,7 @@ export class Connection {
             }
             mirror.commit(revision);
             mirror.doc = corrected.doc;
-            this.binding.apply(edits, undoable);
+            binding.apply(edits, undoable, moves);
         } catch (error) {
             this.mirror = this.#read();
             this.#dispatch(this.#catchUp());

@@ -9,9 +9,11 @@ import { suggesters } from "../internal/suggested.js";
 import type { Suggestions } from "../suggestions/index.js";
 import { acceptedOf, baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
+import { clipboardProps } from "./clipboard.js";
 import { Connection, key, type PluginState } from "./connection.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
+import { inputProps, isUnwanted } from "./struck.js";
 import { contentsOf } from "./write.js";
 
 export type { ContentOptions, Removal } from "../internal/safe.js";
@@ -37,6 +39,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
     const isReadOnly = readOnlyCheck(options, suggester);
     const policy = new Policy(options);
     let connection: Connection | undefined;
+    const props = suggester && { ...clipboardProps(suggester, () => connection), ...inputProps(suggester, () => connection) };
     return new Plugin<PluginState>({
         key,
         state: {
@@ -65,12 +68,14 @@ export function collaboration(options: CollaborationOptions): Plugin {
             }
             // If plugins repaired the edits of others, each client would write the same repair.
             const isRepair = connection?.dispatching && state !== connection.view.state && state.doc === connection.mirror.doc;
-            return !isRepair && !isReadOnly();
+            return !isRepair && !isReadOnly() && !(suggester && connection && isUnwanted(tr, state, connection, suggester));
         },
         props: {
+            ...props,
             editable: () => !isReadOnly(),
             decorations: (state) => key.getState(state)?.cursors,
             handleDOMEvents: {
+                ...props?.handleDOMEvents,
                 beforeinput(view, event) {
                     const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
                     if (command) {

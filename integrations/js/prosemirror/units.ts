@@ -5,6 +5,7 @@ import type { Step } from "prosemirror-transform";
 import { BLOCK_END, cleanText, embedMarker, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
 import { commonUnits } from "../internal/diff.js";
 import type { Attributes } from "../thalweg-local.js";
+import { markerLength, storedIndex, type Mirror, type Region } from "./mirror.js";
 import { forEachLeaf, type Leaf, type Place } from "./read.js";
 import { isBlockType, storedName, writeAttrs, writeMarks, type Vocabulary } from "./schema.js";
 
@@ -80,6 +81,37 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number):
     return { lines, units };
 }
 
+/** Returns the blocks and units of a region of the mirror's document, whose lines know where they are stored. */
+export function storedUnits(mirror: Mirror, { start, end }: Region): ReturnType<typeof unitsOf> {
+    const found = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, end.position), start.position);
+    let [offset, next] = [start.offset, 0];
+    for (const leaf of mirror.leaves.slice(start.index, end.index)) {
+        if (leaf.type) {
+            found.lines[next++]!.stored = { leaf, offset };
+        }
+        offset += leaf.block?.length ?? 0;
+    }
+    return found;
+}
+
+/** Returns where a unit of the old version is stored. The range is empty for one that is only shown. */
+export function storedRange({ kind, text, position, line }: Unit): readonly [number, number] {
+    const { leaf, offset } = line.stored!;
+    const end = offset + (leaf.block?.length ?? 0);
+    switch (kind) {
+        case "start":
+            return [offset, offset + markerLength(leaf)];
+        case "end":
+            return [end - (leaf.block?.closed ? 1 : 0), end];
+        case "whole":
+            return [offset, end];
+        case "inline": {
+            const start = offset + markerLength(leaf) + storedIndex(leaf, position - line.position - 1);
+            return leaf.block ? [start, start + text.length] : [offset, offset];
+        }
+    }
+}
+
 /** Reports what some nodes have that the text cannot hold. Refused attributes are reported when they are read. */
 export function reportUnstorable({ policy }: Vocabulary, nodes: Fragment): void {
     nodes.descendants((node, _, parent) => {
@@ -150,8 +182,13 @@ function forEachGap(before: readonly Unit[], after: readonly Unit[], visit: (i: 
     gaps.forEach((gap) => visit(...gap));
 }
 
-/** Matches the units that steps have left in place, and then equal ones in what they have replaced. */
-export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[]): void {
+/**
+ * Matches the units that steps have left in place, and then equal ones in what they have replaced.
+ *
+ * @param review may set indexes of the latter to -1
+ */
+export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[],
+    review: (replaced: readonly Unit[], origins: Int32Array) => void): void {
     const kept = keptRanges(steps);
     let range = 0;
     let next = 0;
@@ -171,8 +208,10 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
     }
     forEachGap(before, after, (i, iEnd, j, jEnd) => {
         if (i < iEnd && j < jEnd) {
-            commonUnits(before.slice(i, iEnd).map(({ key }) => key), after.slice(j, jEnd).map(({ key }) => key))
-                .forEach((origin, k) => origin >= 0 && pair(before[i + origin]!, after[j + k]!));
+            const replaced = before.slice(i, iEnd);
+            const origins = commonUnits(replaced.map(({ key }) => key), after.slice(j, jEnd).map(({ key }) => key));
+            review(replaced, origins);
+            origins.forEach((origin, k) => origin >= 0 && pair(before[i + origin]!, after[j + k]!));
         }
     });
     // A split at the edge of a block becomes a whole block beside it, so that concurrent typing there stays in the old one.

@@ -6,13 +6,15 @@ import { blockMarker, cleanText, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclos
 import { randomId } from "../internal/hash.js";
 import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
+import { existenceTags, formatTags } from "../suggestions/inherited.js";
 import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
 import { containersOfLines, inheritedEntries, mergedCells, storedEntries, withUnknown } from "./containers.js";
-import { markerLength, storedIndex, type Mirror, type Region, type Revision } from "./mirror.js";
+import { markerLength, type Mirror, type Region, type Revision } from "./mirror.js";
+import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.js";
 import { readInline } from "./read.js";
 import { storedName, writeAttrs, type Vocabulary } from "./schema.js";
 import { spanAt } from "./spans.js";
-import { forEachInline, matchUnits, reportUnstorable, unitsOf, type Line, type Unit } from "./units.js";
+import { forEachInline, matchUnits, reportUnstorable, storedRange, storedUnits, unitsOf, type Line, type Unit } from "./units.js";
 
 /**
  * Translates typing and deleting inside a block, and lets the mirror adopt it.
@@ -101,13 +103,20 @@ class EditList {
         this.edits.push({ insert: joined + text, attributes });
     }
 
-    /** Inserts a unit. A block needs the attributes of its marker. */
-    insertUnit({ kind, text, attributes }: Unit, marker: Attributes | undefined): void {
+    /**
+     * Inserts a unit. A block needs the attributes of its marker.
+     *
+     * @param source the stored attributes that a moved unit had, if it was part of a suggestion
+     */
+    insertUnit({ kind, text, attributes }: Unit, marker: Attributes | undefined, source?: Attributes): void {
+        const tagged = (own: Attributes) => (source ? { ...own, ...existenceTags(source), ...formatTags(source, own) } : own);
         if (marker) {
-            this.insert(MARKER, withoutNulls(marker));
+            this.insert(MARKER, tagged(withoutNulls(marker)));
         }
-        if (kind !== "start") {
-            this.insert(kind === "whole" ? text.slice(1) : text, text === MARKER ? withoutNulls(attributes) : attributes);
+        if (kind === "whole") {
+            this.insert(text.slice(1), existenceTags(source));
+        } else if (kind !== "start") {
+            this.insert(text, tagged(text === MARKER ? withoutNulls(attributes) : attributes));
         }
     }
 }
@@ -122,22 +131,11 @@ function markerOf({ node }: Line, containers?: readonly Enclosure[]): Attributes
     return blockMarker(storedName(node.type), writeAttrs(node), containers);
 }
 
-/** Returns where a unit of the old version is stored. The range is empty for one that is only shown. */
-function storedRange({ kind, text, position, line }: Unit): readonly [number, number] {
-    const { leaf, offset } = line.stored!;
-    const end = offset + (leaf.block?.length ?? 0);
-    switch (kind) {
-        case "start":
-            return [offset, offset + markerLength(leaf)];
-        case "end":
-            return [end - (leaf.block?.closed ? 1 : 0), end];
-        case "whole":
-            return [offset, end];
-        case "inline": {
-            const start = offset + markerLength(leaf) + storedIndex(leaf, position - line.position - 1);
-            return leaf.block ? [start, start + text.length] : [offset, offset];
-        }
-    }
+/** What a write needs to keep suggestions. */
+export interface Suggested {
+    /** Returns a stored range, or nothing if the text differs from the mirror. */
+    contents(from: number, to: number): readonly Span[];
+    readonly paste: Paste | undefined;
 }
 
 /** Two versions of a region, with their units matched. */
@@ -149,23 +147,33 @@ class Comparison {
     readonly #merged: ReadonlyMap<Line, Attributes>;
     /* Where the blocks are stored that are shown in merged cells. */
     readonly #moved: (readonly [from: number, to: number])[] = [];
+    /* The stored attributes of the old units with tags, and the same for the new units that were these before a move. */
+    readonly #tagged: Map<Unit, Attributes>;
+    /** Whether content has been moved. */
+    readonly moves: boolean;
 
-    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[]) {
+    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste }: Suggested) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
-        const before = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, region.end.position), start.position);
+        const before = storedUnits(mirror, region);
         const after = unitsOf(mirror.vocabulary, doc.content.cut(start.position, end), start.position);
         let offset = start.offset;
-        let next = 0;
         for (const leaf of mirror.leaves.slice(start.index, region.end.index)) {
-            if (leaf.type) {
-                before.lines[next++]!.stored = { leaf, offset };
-            } else if (leaf.moved) {
+            if (!leaf.type && leaf.moved) {
                 this.#moved.push([offset, offset + leaf.moved.length]);
             }
             offset += leaf.block?.length ?? 0;
         }
-        matchUnits(before.units, after.units, steps);
+        const tagged = this.#tagged = taggedUnits(mirror, region, before.units, contents(start.offset, region.end.offset));
+        matchUnits(before.units, after.units, steps, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
+        const moved = movedUnits({ units: before.units, tagged }, after.units, paste);
+        for (const [unit, old] of moved) {
+            const stored = (paste?.source?.tagged ?? tagged).get(old);
+            if (stored) {
+                tagged.set(unit, stored);
+            }
+        }
+        this.moves = moved.size > 0;
         this.#before = before.units;
         this.#after = after.units;
         const entries = inheritedEntries(after.lines, randomId, randomId);
@@ -196,7 +204,7 @@ class Comparison {
         for (const unit of this.#after) {
             const old = unit.match;
             if (!old) {
-                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, previous ?? unit.line.origin, false) : undefined);
+                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, previous ?? unit.line.origin, false) : undefined, this.#tagged.get(unit));
                 continue;
             }
             deleteUntil(old);
@@ -210,7 +218,7 @@ class Comparison {
                 }
                 edits.skipTo(to);
             } else if (repair || !this.#remainsImplied(old, unit)) {
-                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, old.line, true) : undefined);
+                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, old.line, true) : undefined, this.#tagged.get(old));
             }
         }
         deleteUntil(undefined);
@@ -290,7 +298,7 @@ function withHidden(name: string, mark: JsonValue, shown: Attributes, stored: At
  *
  * @returns the edits, and what the mirror reads after them, which `exact` tells to be the editor's document
  */
-export function write(mirror: Mirror, steps: readonly Step[], doc: Node): { edits: Edit[]; revision: Revision; exact: boolean } {
+export function write(mirror: Mirror, steps: readonly Step[], doc: Node, suggested: Suggested): { edits: Edit[]; revision: Revision; exact: boolean; moves: boolean } {
     const old = mirror.doc;
     const common = Math.min(old.childCount, doc.childCount);
     let [first, from, last, to] = [0, 0, 0, old.content.size];
@@ -302,12 +310,12 @@ export function write(mirror: Mirror, steps: readonly Step[], doc: Node): { edit
     }
     const region = mirror.around(mirror.leafAt(from), mirror.leafAt(Math.max(from, to - 1)));
     const growth = doc.content.size - old.content.size;
-    const comparison = new Comparison(mirror, region, doc, region.end.position + growth, steps);
+    const comparison = new Comparison(mirror, region, doc, region.end.position + growth, steps, suggested);
     const attempt = (repair: boolean) => {
         const edits = comparison.edits(repair);
         const revision = mirror.revise(region, region.start.offset, edits);
         const exact = revision.nodes.eq(doc.content.cut(revision.start.position, revision.end.position + growth));
-        return { edits: [{ retain: region.start.offset }, ...edits], revision, exact };
+        return { edits: [{ retain: region.start.offset }, ...edits], revision, exact, moves: comparison.moves };
     };
     const plain = attempt(false);
     if (plain.exact) {

@@ -5,7 +5,7 @@ import { Decoration } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
 import { BLOCK_END, MARKER } from "../internal/blocks.js";
 import { toEditorPosition } from "../prosemirror/index.js";
-import type { Run } from "./runs.js";
+import type { Run, Runs } from "./runs.js";
 import type { Mark } from "./tags.js";
 
 export interface Spec {
@@ -58,7 +58,7 @@ function outline(from: number, to: number, mark: Mark): Decoration {
 }
 
 /** Returns the decorations for the part of a run that is in a range of whole blocks. The state must have the present text. */
-export function decorationsOf(state: EditorState, { from, span, marks }: Run, range: TextRange): Decoration[] {
+export function decorationsOf(state: EditorState, { from, span, marks }: Run, range: TextRange, runs: Runs): Decoration[] {
     const decorations: Decoration[] = [];
     const at = (offset: number) => toEditorPosition(state, offset)!;
     for (const { 0: part, index } of span?.insert.matchAll(/[\n\uFFFC]|[^\n\uFFFC]+/g) ?? []) {
@@ -69,9 +69,12 @@ export function decorationsOf(state: EditorState, { from, span, marks }: Run, ra
         if (part === MARKER && typeof span!.attributes?.$block === "string") {
             const inside = state.doc.resolve(at(start + 1));
             const leaf = inside.parent.inlineContent ? null : inside.nodeBefore;
-            // The line feeds show which blocks of text are inserted or struck.
+            // The line feed before it shows a split or a join. That of a whole block gets an equal pilcrow.
+            const [previous] = runs.within(start - 1, start);
+            const isShown = ({ kind, tag }: Mark) => kind !== "format" && previous?.span?.insert.endsWith(BLOCK_END)
+                && previous.marks.some((mark) => mark.kind === kind && mark.tag.id === tag.id);
             decorations.push(...(leaf?.isLeaf ? marks.map((mark) => outline(inside.pos - 1, inside.pos, mark))
-                : inside.parent.inlineContent ? marks.filter(({ kind }) => kind === "format").map((mark) => pilcrow(inside.end(), mark)) : []));
+                : inside.parent.inlineContent ? marks.filter((mark) => !isShown(mark)).map((mark) => pilcrow(inside.end(), mark)) : []));
         } else if (part === BLOCK_END) {
             const end = at(start);
             decorations.push(...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []));

@@ -4,16 +4,19 @@ import type { TextRange } from "../comments/characters.js";
 import type { Author, Comments, Thread } from "../comments/index.js";
 import { authorIn } from "../comments/shared.js";
 import { keepRaw } from "../internal/proxies.js";
-import { suggesters, type Suggester } from "../internal/suggested.js";
+import { suggesters, type Adopted, type Suggester } from "../internal/suggested.js";
 import { all } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { decide } from "./decisions.js";
+import { direct } from "./direct.js";
+import { History } from "./history.js";
 import type { SuggestedFormat, SuggestedNode, Suggestion } from "./listing.js";
 import { Runs, runsOf } from "./runs.js";
 import { isFormattable } from "./tags.js";
 import { startThread, threadOf } from "./threads.js";
-import { translate } from "./translate.js";
+import { translate, translateReversal } from "./translate.js";
+import { requirePending, writeSuggested } from "./writing.js";
 
 export { acceptedOf, baseOf } from "./tags.js";
 export type { Author, SuggestedFormat, SuggestedNode, Suggestion, TextRange };
@@ -91,7 +94,11 @@ export class Suggestions {
             text: this.#text,
             part: this.#part,
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
-            translate: (edits) => (this.suggesting ? translate(this.#text, edits, this.#user!) : undefined),
+            suggesting: () => this.suggesting,
+            translate: (edits, moved) => (this.suggesting ? translate(this.#text, edits, this.#user!)
+                : this.#runs.isEmpty ? { stored: edits, correction: [] } : direct(this.#text, edits, moved)),
+            write: (stored, origin) => (this.suggesting ? this.#writeSuggested(stored, origin) : this.#text.apply(stored, { origin })),
+            undoManager: () => this.#history(),
             editors: this.#editors,
         });
     }
@@ -135,7 +142,7 @@ export class Suggestions {
         if (suggesting !== this.#suggesting) {
             this.#suggesting = suggesting;
             // One undo must not revert both a suggestion and a direct edit.
-            this.#editors.forEach((record) => record(() => {}));
+            this.#editors.forEach((record) => record());
             this.#switched.forEach((listener) => listener());
         }
     }
@@ -200,7 +207,7 @@ export class Suggestions {
             throw invalid(`the attribute ${JSON.stringify(key)} cannot be suggested`);
         }
         const { id, stored } = translate(this.#text, edits, this.#user!);
-        this.#write([stored]);
+        this.#adopt({ edits: stored, isDecision: false, write: (origin) => this.#container.edit(() => this.#writeSuggested(stored, origin)) });
         return id;
     }
 
@@ -246,10 +253,37 @@ export class Suggestions {
         return new Set(marks.filter(({ pending }) => pending).map(({ tag }) => tag.id)).size;
     }
 
-    /* The editor that was opened last can undo the steps. */
     #write(steps: readonly (readonly Edit[])[]): void {
-        const record = [...this.#editors].at(-1) ?? ((step) => step(undefined));
-        record((origin) => this.#container.edit(() => steps.forEach((edits) => this.#text.apply(edits, { origin }))));
+        const write = (origin: unknown) => this.#container.edit(() => steps.forEach((edits) => this.#text.apply(edits, { origin })));
+        this.#adopt({ edits: steps.at(-1)!, isDecision: true, write });
+    }
+
+    /* The editor that was opened last can undo the step. */
+    #adopt(step: Adopted): void {
+        const record = [...this.#editors].at(-1) ?? (() => step.write(undefined));
+        record(step);
+    }
+
+    #writeSuggested(stored: readonly Edit[], origin: unknown): void {
+        writeSuggested({ text: this.#text, author: this.#user!, canEdit: this.canEdit, endBatch: () => this.#container.edit(() => {}) }, stored, origin);
+    }
+
+    /* A user who may decide also takes a decision back directly. */
+    #history(): History {
+        const text = this.#text;
+        const strikes = (id: string) => this.list().some((each) => each.id === id && each.deleted !== "");
+        return new History(text, {
+            translate: (edits, isDecision) => (isDecision && this.canEdit ? { stored: edits.filter((edit) => !("lost" in edit)), correction: [] }
+                : translateReversal(text, edits, this.#user!, this.canEdit, strikes)),
+            write: (stored, isDecision, origin) => {
+                if (isDecision && this.canEdit) {
+                    requirePending(text, stored, origin, ({ pending }) => pending);
+                    text.apply(stored, { origin });
+                } else {
+                    this.#writeSuggested(stored, origin);
+                }
+            },
+        });
     }
 
     /**

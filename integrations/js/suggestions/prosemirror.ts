@@ -1,7 +1,7 @@
 // Shows the suggestions of a text in ProseMirror, and decides on those at the selection.
 
 import type { ResolvedPos } from "prosemirror-model";
-import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
+import { Plugin, PluginKey, Selection, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
 import { growthOf, transformPosition } from "../internal/edits.js";
@@ -69,7 +69,7 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     const stored = { from: toTextPosition(state, from + edge)! - edge, to: toTextPosition(state, to - edge)! + edge };
     const isInside = (decoration: Decoration) => decoration.to > from && decoration.from < to;
     // The parts of one format have the same decoration.
-    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored)).filter(isInside)
+    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored, runs)).filter(isInside)
         .map((decoration) => [identity(decoration), decoration]));
     const shown = decorations.find(from, to).filter(isInside);
     const missing = new Map(wanted);
@@ -163,9 +163,11 @@ export function suggestionHighlights({ suggestions, onSelect }: HighlightOptions
 }
 
 /** Returns the ids of the suggestions that are highlighted at a range of the editor, by default its selection. */
-export function suggestionsAt(state: EditorState, { from, to }: TextRange = state.selection): string[] {
-    const found = key.getState(state)?.decorations.find(from, to)
-        .filter((each) => from === to || each.from === each.to || each.from < to && from < each.to) ?? [];
+export function suggestionsAt(state: EditorState, range: TextRange = state.selection): string[] {
+    // Each selected cell is a range of its own.
+    const ranges = range instanceof Selection ? range.ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos })) : [range];
+    const found = ranges.flatMap(({ from, to }) => key.getState(state)?.decorations.find(from, to)
+        .filter((each) => from === to || each.from === each.to || each.from < to && from < each.to) ?? []);
     return [...new Set(found.toSorted((one, other) => one.from - other.from).map((each) => specOf(each).suggestion))];
 }
 

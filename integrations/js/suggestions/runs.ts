@@ -67,6 +67,10 @@ export class Runs {
         return () => void this.#listeners.delete(listener);
     }
 
+    get isEmpty(): boolean {
+        return this.#runs.length === 0;
+    }
+
     /** Returns the runs that overlap a range. */
     within(from: number, to: number): Run[] {
         this.#refresh();

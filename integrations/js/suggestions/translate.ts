@@ -7,6 +7,9 @@ import { combined } from "../internal/parts.js";
 import { isSuggestionKey, type Translation } from "../internal/suggested.js";
 import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
+import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
+import type { Reversal } from "./history.js";
+import { isStruck } from "./inherited.js";
 import {
     declined, DELETION, FORMAT, INSERTION, marksOf, pendingFormats, valueOf, wholeKey, withChanges, withoutTags, type Mark, type Tag,
 } from "./tags.js";
@@ -87,7 +90,7 @@ class Translator implements Translation {
     readonly stored: Edit[] = [];
     readonly #correction: Edit[] = [];
     /* A replacement is stored after the struck text, so insertions wait for the deletions at their place. */
-    readonly #inserted: Span[] = [];
+    readonly #inserted: { stored: Span | undefined; correction: Edit }[] = [];
 
     constructor(private readonly tag: Tag) {}
 
@@ -96,13 +99,32 @@ class Translator implements Translation {
     }
 
     insert(span: Span): void {
-        this.#inserted.push(span);
+        this.insertTagged(this.#tagged(span));
+    }
+
+    #tagged({ insert, attributes }: Span): Span {
+        return { insert, attributes: { ...withoutTags(attributes), [INSERTION]: this.tag } };
+    }
+
+    insertTagged(span: Span): void {
+        this.#inserted.push({ stored: span, correction: { retain: span.insert.length } });
+    }
+
+    /** Inserts something that the edits do not. */
+    add(span: Span): void {
+        const stored = this.#tagged(span);
+        this.#inserted.push({ stored, correction: stored });
+    }
+
+    /** Leaves out something that the edits insert. */
+    omit({ insert }: Span): void {
+        this.#inserted.push({ stored: undefined, correction: { delete: insert.length } });
     }
 
     flush(): void {
-        for (const { insert, attributes } of this.#inserted.splice(0)) {
-            this.stored.push({ insert, attributes: { ...withoutTags(attributes), [INSERTION]: this.tag } });
-            this.#correction.push({ retain: insert.length });
+        for (const { stored, correction } of this.#inserted.splice(0)) {
+            this.stored.push(...(stored ? [stored] : []));
+            this.#correction.push(correction);
         }
     }
 
@@ -142,20 +164,41 @@ class Translator implements Translation {
     }
 }
 
+const newTag = (author: Author): Tag => ({ id: randomId(), author: author.id, name: author.name, time: Date.now() });
+
+/**
+ * Returns the insertions for the empty cells where a new row or column crosses another suggestion. Readers add such a cell
+ * themselves, if and as long as both its row and its column exist.
+ */
+function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag): Set<Edit> {
+    const implied = new Set<Edit>();
+    for (const [marker, { tags, isNew }] of crossingsOf(text, edits)) {
+        const { attributes = NO_ATTRIBUTES } = marker as Span;
+        const [{ cell }, end] = [cellsOf(attributes).at(-1)!, edits[edits.indexOf(marker) + 1]];
+        const isDefault = attributes.$block === "paragraph" && Object.keys(attributes).length === 2 && cell.type === "tableCell" && !cell.attrs;
+        if (isNew && isDefault && end && "insert" in end && end.insert === BLOCK_END && marksOf(tags).some((mark) => mark.tag.id !== tag.id)) {
+            implied.add(marker).add(end);
+        }
+    }
+    // The new row or column itself needs a stored cell.
+    return edits.some((edit) => "insert" in edit && isBlockMarker(edit) && !implied.has(edit)) ? implied : new Set();
+}
+
 /** Returns what to store instead of some edits, and the id of the suggestion. */
 export function translate(text: CollaborativeText, edits: readonly Edit[], author: Author): Translation & { readonly id: string } {
     const changes = changesOf(edits, Infinity);
-    const tag = changes.reduce<Tag | undefined>((found, change) => found ?? continuedTag(text, change, author), undefined)
-        ?? { id: randomId(), author: author.id, name: author.name, time: Date.now() };
+    const tag = changes.reduce<Tag | undefined>((found, change) => found ?? continuedTag(text, change, author), undefined) ?? newTag(author);
     const stored = changes.length === 1 ? rejoined(text, changes[0]!, author) : undefined;
     if (stored) {
         return { id: tag.id, stored, correction: [] };
     }
     const translator = new Translator(tag);
+    const implied = impliedCells(text, edits, tag);
     let position = 0;
     for (const edit of edits) {
         if ("insert" in edit) {
-            translator.insert(edit);
+            // Moved text comes with its tags.
+            translator[implied.has(edit) || isStruck(edit.attributes) ? "omit" : "insert"](edit);
         } else if ("delete" in edit) {
             read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
         } else if (edit.attributes) {
@@ -167,4 +210,61 @@ export function translate(text: CollaborativeText, edits: readonly Edit[], autho
     }
     translator.flush();
     return { id: tag.id, stored: translator.stored, correction: translator.correction };
+}
+
+/** Returns whether a change of attributes only makes, changes or withdraws suggestions of an author. */
+function isSuggested(before: Attributes, after: Attributes, author: string): boolean {
+    const keys = Object.keys(difference(before, after));
+    const marks = [before, after].flatMap((each) => marksOf(each)).filter(({ key, changed }) => keys.includes(key) || keys.includes(changed));
+    const base = (attributes: Attributes) => withoutTags(withChanges(attributes, declined(pendingFormats(attributes))));
+    return !keys.includes(INSERTION) && marks.every(({ tag, pending }) => tag.author === author && pending)
+        && (has(before, "insertion", author) || sameJson(base(before), base(after)));
+}
+
+/**
+ * Returns what to store for an undo or redo. What is no longer a pending suggestion of the author is reverted by a new one.
+ *
+ * @param canEdit whether the author may write the tags of others again
+ * @param strikes tells whether a suggestion still has struck characters
+ */
+export function translateReversal(text: CollaborativeText, edits: readonly Reversal[], author: Author, canEdit: boolean,
+    strikes: (id: string) => boolean): Translation {
+    const translator = new Translator(newTag(author));
+    const retagged = (attributes: Attributes = NO_ATTRIBUTES): Attributes => ({
+        ...attributes,
+        ...Object.fromEntries(marksOf(attributes).map(({ key, tag }) =>
+            [key, tag.author === author.id ? { ...attributes[key] as Attributes, name: author.name } : canEdit ? attributes[key]! : null])),
+    });
+    let position = 0;
+    for (const edit of edits) {
+        if ("insert" in edit) {
+            if (edit.lost) {
+                // Otherwise somebody has deleted or moved these characters, and has not accepted their deletion.
+                if (!marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && strikes(tag.id))) {
+                    translator.add(edit.lost);
+                }
+            } else if (has(edit.attributes, "insertion", author.id)) {
+                translator.insertTagged({ insert: edit.insert, attributes: withChanges({}, retagged(edit.attributes)) });
+            } else {
+                translator[isStruck(edit.attributes) ? "omit" : "insert"](edit);
+            }
+        } else if ("delete" in edit) {
+            read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
+        } else if (edit.attributes) {
+            const changes = retagged(edit.attributes);
+            for (const span of read(text, position, position += edit.retain)) {
+                const { insert, attributes = NO_ATTRIBUTES } = span;
+                if (isSuggested(attributes, withChanges(attributes, changes), author.id)) {
+                    translator.retain(insert.length, changes);
+                } else {
+                    translator.format(span, withoutTags(changes));
+                }
+            }
+        } else {
+            translator.retain(edit.retain);
+            position += edit.retain;
+        }
+    }
+    translator.flush();
+    return { stored: translator.stored, correction: translator.correction };
 }

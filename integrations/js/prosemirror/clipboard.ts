@@ -1,0 +1,146 @@
+// The clipboard and dragging in a text with suggestions. Copies have one version, as if the suggestions were accepted. Only a
+// direct move within the text takes both along, with their tags.
+
+import type { Node, Slice } from "prosemirror-model";
+import type { Selection } from "prosemirror-state";
+import { Transform } from "prosemirror-transform";
+import type { EditorProps, EditorView } from "prosemirror-view";
+import type { Suggester } from "../internal/suggested.js";
+import { isStruck } from "../suggestions/inherited.js";
+import type { CollaborativeText } from "../thalweg-local.js";
+import type { Connection } from "./connection.js";
+import type { Excerpt } from "./moves.js";
+import { isCell } from "./tables.js";
+import type { Unit } from "./units.js";
+
+/** What a selection has. */
+interface Content {
+    readonly source: Excerpt;
+    /** With the struck content, and without it. */
+    readonly whole: Slice;
+    readonly copy: Slice;
+}
+
+/* What an editor has cut from each text, until something else is copied. */
+const cuts = new WeakMap<CollaborativeText, Content>();
+
+const cellOf = ({ line }: Unit) => line.path.findLast(({ node }) => isCell(node.type));
+const isWholeBlock = (first: Unit, last: Unit) => (first.kind === "start" || first.kind === "whole") && (last.kind === "end" || last.kind === "whole");
+
+function withoutStruck(doc: Node, selection: Selection, { units, tagged }: Excerpt): Slice {
+    const tr = new Transform(doc);
+    for (let end = units.length - 1; end >= 0; end--) {
+        const last = units[end]!;
+        if (isStruck(tagged.get(last))) {
+            while (end > 0 && isStruck(tagged.get(units[end - 1]!)) && cellOf(units[end - 1]!) === cellOf(last)) {
+                end--;
+            }
+            const first = units[end]!;
+            const node = last.kind === "inline" || last.kind === "whole" ? doc.nodeAt(last.position) : undefined;
+            const to = tr.mapping.map(last.position + (!node ? 1 : node.isText ? last.text.length : node.nodeSize), -1);
+            tr[isWholeBlock(first, last) && !cellOf(last) ? "deleteRange" : "delete"](first.position, Math.max(first.position, to));
+        }
+    }
+    return selection.map(tr.doc, tr.mapping).content();
+}
+
+function contentOf(connection: Connection, selection: Selection): Content | undefined {
+    const source = connection.excerpt(selection);
+    const whole = selection.content();
+    return source && { source, whole, copy: [...source.tagged.values()].some(isStruck) ? withoutStruck(connection.view.state.doc, selection, source) : whole };
+}
+
+function plainText({ content }: Slice): string {
+    // Tiptap's nodes have `toText`.
+    return content.textBetween(0, content.size, "\n\n", (node) =>
+        (node.type.spec.toText as ((props: { node: Node }) => string) | undefined)?.({ node }) ?? node.type.spec.leafText?.(node) ?? "");
+}
+
+/* Pasting changes white space and the blocks at the ends. */
+const withoutSpaces = (text: string) => text.replace(/\s/g, "");
+const signature = ({ content }: Slice) => withoutSpaces(content.textBetween(0, content.size, "", ({ type }) => `<${type.name}>`));
+
+function dragCopies(view: EditorView, event: DragEvent): boolean {
+    let copies: boolean | undefined;
+    view.someProp("dragCopies", (test) => void (copies ||= test(event)));
+    return copies ?? (/Mac|iP/.test(navigator.platform) ? event.altKey : event.ctrlKey);
+}
+
+export function clipboardProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
+    const { text } = suggester;
+    /* The last result of transformCopied, if it lacks something. */
+    let shortened: Slice | undefined;
+    /* The move for which the editor is about to call transformPasted. */
+    let move: Excerpt | undefined;
+    const selected = (selection: Selection) => connection() && contentOf(connection()!, selection);
+    const pendingCut = () => (suggester.suggesting() ? undefined : cuts.get(text));
+
+    function copy(view: EditorView, event: ClipboardEvent): boolean {
+        const { selection, tr } = view.state;
+        if (selection.empty) {
+            return false;
+        }
+        const content = selected(selection);
+        const isCut = event.type === "cut" && view.editable;
+        if (content && isCut && !suggester.suggesting()) {
+            cuts.set(text, content);
+        } else {
+            cuts.delete(text);
+        }
+        if (!content || content.copy === content.whole || plainText(content.copy) !== "" || !event.clipboardData) {
+            return false;
+        }
+        // For an empty result, the editor would ask the next plugin for the plain text, and Tiptap's reads the selection.
+        const html = view.serializeForClipboard(content.whole).dom.innerHTML;
+        event.preventDefault();
+        event.clipboardData.clearData();
+        event.clipboardData.setData("text/html", html || '<p data-pm-slice="1 1 []"></p>');
+        if (isCut) {
+            view.dispatch(tr.deleteSelection().scrollIntoView().setMeta("uiEvent", "cut"));
+        }
+        return true;
+    }
+
+    return {
+        transformCopied(slice, view) {
+            const content = slice.eq(view.state.selection.content()) ? selected(view.state.selection) : undefined;
+            shortened = content && content.copy !== content.whole ? content.copy : undefined;
+            return shortened ?? slice;
+        },
+        // An empty result leaves the work to other plugins.
+        clipboardTextSerializer: (slice) => (shortened ? plainText(slice) || " " : ""),
+        transformPastedText(pasted) {
+            const cut = pendingCut();
+            const isMove = cut !== undefined && withoutSpaces(pasted) === withoutSpaces(plainText(cut.copy));
+            move = isMove ? cut.source : undefined;
+            return isMove && cut.copy !== cut.whole ? plainText(cut.whole) : pasted;
+        },
+        transformPasted(slice, view, plain) {
+            const cut = move || plain || view.dragging ? undefined : pendingCut();
+            const isMove = cut !== undefined && signature(slice) === signature(cut.copy) && cut.whole.content.firstChild?.type.schema === view.state.schema;
+            connection()?.expectPaste({ source: isMove ? cut.source : move });
+            move = undefined;
+            return isMove && cut.copy !== cut.whole ? cut.whole : slice;
+        },
+        handleDOMEvents: {
+            copy,
+            cut: copy,
+            drop(view, event) {
+                const { dragging } = view;
+                const content = dragging && selected((dragging as { node?: Selection }).node ?? view.state.selection);
+                if (content) {
+                    const moves = !dragCopies(view, event);
+                    // A program can let the user drag something else than the selection. Others may have edited it meanwhile.
+                    if (moves && dragging.move || [content.whole, content.copy].some((each) => signature(each) === signature(dragging.slice))) {
+                        move = moves && !suggester.suggesting() ? content.source : undefined;
+                        queueMicrotask(() => (move = undefined));
+                        if (content.source.tagged.size > 0) {
+                            view.dragging = { ...dragging, slice: move ? content.whole : content.copy };
+                        }
+                    }
+                }
+                return false;
+            },
+        },
+    };
+}

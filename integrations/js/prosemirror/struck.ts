@@ -1,0 +1,121 @@
+// Input rules, autolinks and the commands of keys read the editor's document. Struck text is taken out of it while they run.
+
+import type { EditorState, Transaction } from "prosemirror-state";
+import { AddMarkStep, Mapping, ReplaceStep } from "prosemirror-transform";
+import type { EditorProps, EditorView } from "prosemirror-view";
+import type { Span } from "../internal/blocks.js";
+import { sameJson } from "../internal/json.js";
+import type { Suggester } from "../internal/suggested.js";
+import { cellsOf } from "../suggestions/crossings.js";
+import { isStruck } from "../suggestions/inherited.js";
+import type { Edit } from "../thalweg-local.js";
+import { key, type Connection } from "./connection.js";
+import { markerLength } from "./mirror.js";
+
+/* Input rules read this many characters before the caret. */
+const MAX_MATCH = 500;
+/* Rules for blocks, such as "- [ ] ", can include spaces, but are short. */
+const MAX_PREFIX = 8;
+
+const isHidden = ({ attributes }: Span) => isStruck(attributes);
+const textOf = (spans: readonly Span[]) => spans.map(({ insert }) => insert).join("");
+
+/** Stored characters from a position on, of which the struck ones are to be hidden. */
+interface Stretch {
+    readonly from: number;
+    readonly spans: readonly Span[];
+}
+
+/* Returns the characters before a position of the editor, if a rule for some input could be misled by their struck ones. */
+function beforeInput({ mirror, binding }: Connection, position: number, input: string): Stretch | undefined {
+    const at = mirror.leafAt(position);
+    const leaf = mirror.leaves[at.index]!;
+    const to = mirror.toText(position);
+    const from = Math.max(at.offset + markerLength(leaf), to - MAX_MATCH);
+    const spans = leaf.block && from < to ? binding.text.contents(from, to) as Span[] : [];
+    const last = spans.findLastIndex(isHidden);
+    if (last < 0 || /^[\uDC00-\uDFFF]/.test(spans[0]!.insert)) {
+        return undefined;
+    }
+    const shown = textOf(spans.filter((span) => !isHidden(span)));
+    const isInWord = /\S$/.test(shown) && !/\s/.test(textOf(spans.slice(last + 1)));
+    return isInWord || input !== "\n" && (input.trim() !== "" || shown.length <= MAX_PREFIX) ? { from, spans } : undefined;
+}
+
+/* Returns the struck blocks between the caret and the next block that a key can delete or join. */
+function struckBlocks({ mirror, binding, view }: Connection, direction: 1 | -1): Stretch | undefined {
+    const { empty, $head } = view.state.selection;
+    if (!empty || !$head.parent.isTextblock || $head.parentOffset !== (direction < 0 ? 0 : $head.parent.content.size)) {
+        return undefined;
+    }
+    const at = mirror.leafAt($head.pos);
+    const cells = (index: number) => cellsOf(mirror.leaves[index]!.block?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
+    const blocks: Span[][] = [];
+    const start = at.offset + (direction < 0 ? 0 : mirror.leaves[at.index]!.block?.length ?? 0);
+    let edge = start;
+    for (let index = at.index + direction; mirror.leaves[index]?.block?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
+        const other = edge + direction * mirror.leaves[index]!.block!.length;
+        const spans = binding.text.contents(Math.min(edge, other), Math.max(edge, other)) as Span[];
+        if (!spans.every(isHidden)) {
+            break;
+        }
+        blocks.push(spans);
+        edge = other;
+    }
+    return blocks.length > 0 ? { from: Math.min(start, edge), spans: (direction < 0 ? blocks.reverse() : blocks).flat() } : undefined;
+}
+
+export function inputProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
+    /* While something is hidden, the editor lacks the present text, so the handlers do not run again. */
+    const ready = (view: EditorView) => (!view.composing && !connection()?.binding.composing && connection()?.hasText ? connection() : undefined);
+
+    function without({ from, spans }: Stretch, passing: boolean, action: () => boolean | void): boolean {
+        const edits = (hidden: (span: Span) => Edit) => [{ retain: from }, ...spans.map((span) => (isHidden(span) ? hidden(span) : { retain: span.insert.length }))];
+        return connection()!.without(edits(({ insert }) => ({ delete: insert.length })), edits((span) => span), passing, action);
+    }
+
+    return {
+        handleTextInput(view, from, to, text) {
+            const own = /[^\p{L}\p{M}]/u.test(text) ? ready(view) : undefined;
+            const stretch = own && beforeInput(own, from, text);
+            const { size } = view.state.doc.content;
+            return stretch !== undefined && without(stretch, true, () => {
+                const [start, end] = [from, to].map((position) => position + view.state.doc.content.size - size) as [number, number];
+                const typed = () => view.state.tr.insertText(text, start, end).scrollIntoView();
+                if (!view.someProp("handleTextInput", (handle) => handle(view, start, end, text, typed))) {
+                    view.dispatch(typed());
+                }
+                return true;
+            });
+        },
+        handleKeyDown(view, event) {
+            const own = ready(view);
+            const stretch = !own ? undefined : event.key === "Enter" ? beforeInput(own, view.state.selection.from, "\n")
+                : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting() ? struckBlocks(own, event.key === "Delete" ? 1 : -1) : undefined;
+            return stretch !== undefined && without(stretch, event.key !== "Backspace", () => view.someProp("handleKeyDown", (handle) => handle(view, event)));
+        },
+    };
+}
+
+/** Returns whether a plugin appends a transaction that does not belong into a text with suggestions. */
+export function isUnwanted(tr: Transaction, state: EditorState, connection: Connection, suggester: Suggester): boolean {
+    const { mirror, binding, view } = connection;
+    const [step] = tr.steps;
+    if (state === view.state || state.doc === mirror.doc) {
+        return false;
+    }
+    if (tr.steps.length === 1 && step instanceof ReplaceStep) {
+        // An empty paragraph after the last block would be part of a suggestion somewhere else.
+        return suggester.suggesting() && step.from === state.doc.content.size && step.slice.size === 2 && state.doc.lastChild?.type === mirror.doc.lastChild?.type;
+    }
+    // A link for text that a program or an input method has inserted, with struck text in its address.
+    const { base, steps } = key.getState(state)!;
+    const back = new Mapping(steps.map((each) => each.getMap())).invert();
+    return base === mirror.doc && connection.hasText && tr.steps.some((each) => {
+        if (!(each instanceof AddMarkStep) || !("href" in each.mark.attrs)) {
+            return false;
+        }
+        const [from, to] = [mirror.toText(back.map(each.from, 1)), mirror.toText(back.map(each.to, -1))];
+        return from < to && (binding.text.contents(from, to) as Span[]).some(isHidden);
+    });
+}

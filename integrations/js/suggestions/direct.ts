@@ -1,0 +1,124 @@
+// What a direct edit adds to a suggestion shares its fate.
+
+import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
+import { consumed } from "../internal/edits.js";
+import type { Translation } from "../internal/suggested.js";
+import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
+import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
+import { formatTags, markOfKind } from "./inherited.js";
+import { INSERTION, marksOf } from "./tags.js";
+
+/* How many characters are read at first in search of the start of a block. */
+const WINDOW = 256;
+/* In scripts without spaces between words, a word would continue to the end of the sentence. */
+const WORD = /^(?:(?![\p{sc=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{L}\p{M}\p{N}])+$/u;
+
+const read = (text: CollaborativeText, from: number, to: number) => text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
+const insertionOf = (span: Span | undefined) => markOfKind(span?.attributes, "insertion")?.tag;
+
+/* Returns the attributes of the last marker of a block before a position. */
+function markerBefore(text: CollaborativeText, position: number): Attributes | undefined {
+    for (let size = WINDOW; ; size *= 2) {
+        const marker = read(text, position - size, position).findLast(isBlockMarker);
+        if (marker || size >= position) {
+            return marker?.attributes;
+        }
+    }
+}
+
+/** Some insertions in place of a range of the text. */
+class Replacement {
+    readonly #previous: Span | undefined;
+    readonly #next: Span | undefined;
+    /* Whether it puts whole blocks between others. */
+    readonly #isBetweenBlocks: boolean;
+
+    constructor(private readonly text: CollaborativeText, private readonly from: number, private readonly to: number, private readonly inserted: readonly Span[]) {
+        [this.#previous, this.#next] = [read(text, from - 1, from)[0], read(text, to, to + 1)[0]];
+        this.#isBetweenBlocks = isBlockMarker(inserted[0]) && (this.#previous?.insert ?? BLOCK_END) === BLOCK_END;
+    }
+
+    /** Returns a character of the suggested insertion that it is in. */
+    host(moved: boolean): Span | undefined {
+        const [previous, next] = [this.#previous, this.#next];
+        const [before, after] = [insertionOf(previous), insertionOf(next)];
+        if (this.#isBetweenBlocks) {
+            // In a table, the row and the column decide.
+            return !moved && before && before.id === after?.id && cellsOf(this.inserted[0]!.attributes).length === 0 ? previous : undefined;
+        }
+        if (moved) {
+            // Moved words must outlive the suggestion beside them. But without their cell, they would be in another one.
+            const marker = before && after ? markerBefore(this.text, this.from) : undefined;
+            return markOfKind(marker, "insertion") && cellsOf(marker).length > 0 ? previous : undefined;
+        }
+        const replaced = read(this.text, this.from, this.to);
+        if (replaced.length > 0 && replaced.every(insertionOf)) {
+            return replaced[0];
+        }
+        if (before && (after || WORD.test(previous!.insert + this.inserted.map(({ insert }) => insert).join("")))) {
+            return previous;
+        }
+        // Between the struck and the new words of a replacement.
+        return after && !isBlockMarker(next) && marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id) ? next : undefined;
+    }
+
+    /** Returns the tags for the attributes that an insertion has from a suggested format. */
+    formats(span: Span): Attributes {
+        const { insert, attributes = NO_ATTRIBUTES } = span;
+        if (!isBlockMarker(span)) {
+            const isStart = !this.#previous || isBlockMarker(this.#previous);
+            const source = this.from < this.to ? read(this.text, this.from, this.from + 1)[0] : isStart ? this.#next : this.#previous;
+            return insert === BLOCK_END || source?.attributes?.$block !== undefined || source?.attributes?.$embed !== undefined
+                ? {} : formatTags(source?.attributes, attributes);
+        }
+        if (!this.#isBetweenBlocks) {
+            return this.inserted.findLast(isBlockMarker) === span ? formatTags(markerBefore(this.text, this.from), attributes) : {};
+        }
+        // Enter at the edge of a block.
+        const isEmpty = this.inserted.length === 2 && this.inserted[1]!.insert === BLOCK_END;
+        return isEmpty ? { ...formatTags(this.#next?.attributes, attributes), ...formatTags(markerBefore(this.text, this.from), attributes) } : {};
+    }
+}
+
+/**
+ * Returns what to store for direct edits of a text that has suggestions.
+ *
+ * @param moved whether they insert what was deleted elsewhere, with the tags that it had there
+ */
+export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean): Translation {
+    const crossings = moved ? undefined : crossingsOf(text, edits);
+    const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
+    let [from, to] = [0, 0];
+    let inserted: Span[] = [];
+    for (const edit of [...edits, { retain: 0 }]) {
+        if ("insert" in edit) {
+            inserted.push(edit);
+        } else if ("retain" in edit && inserted.length > 0) {
+            const replacement = new Replacement(text, from, to, inserted);
+            const host = replacement.host(moved);
+            const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
+            let ofCell: Attributes = {};
+            for (const [i, span] of inserted.entries()) {
+                if (isBlockMarker(span)) {
+                    const { tags = {}, isNew = false } = crossings?.get(span) ?? {};
+                    // New words are never struck.
+                    ofCell = isNew && inserted[i + 1]?.insert === BLOCK_END ? tags : INSERTION in tags ? { [INSERTION]: tags[INSERTION]! } : {};
+                }
+                const existence = { ...ofCell, ...inside };
+                added.set(span, { existence, formats: moved ? {} : replacement.formats(span) });
+            }
+            inserted = [];
+        }
+        to += consumed(edit);
+        from = "retain" in edit ? to : from;
+    }
+    const stored = edits.map((edit) => {
+        const tags = added.get(edit);
+        return tags ? { ...edit, attributes: { ...tags.existence, ...tags.formats, ...(edit as Span).attributes } } : edit;
+    });
+    // The editor needs the tags of formats, to remove them with the next change of their attributes.
+    const hasFormats = [...added.values()].some(({ formats }) => Object.keys(formats).length > 0);
+    const correction = !hasFormats ? [] : edits.flatMap((edit): Edit[] =>
+        ("insert" in edit ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }] : "retain" in edit ? [{ retain: edit.retain }] : []));
+    return { stored, correction };
+}

@@ -1,0 +1,210 @@
+// The undo steps of an editor while it suggests. The undo of the text cannot be used: it would change the base directly if a
+// suggestion has been accepted, or if the step was a direct edit.
+
+import { NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
+import { consumed, transformEdits } from "../internal/edits.js";
+import { sameJson } from "../internal/json.js";
+import type { SuggestingUndo, Translation } from "../internal/suggested.js";
+import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
+import { isStruck, markOfKind } from "./inherited.js";
+import { DELETION, valueOf, withChanges } from "./tags.js";
+
+const MAX_STEPS = 100;
+
+/** An edit that reverts another one. */
+export type Reversal =
+    | { readonly delete: number }
+    /** `struck` has the characters if it withdraws their deletion. */
+    | { readonly retain: number; readonly attributes?: Attributes; readonly struck?: Span | undefined }
+    /** An empty one with `lost` stands for struck characters that have been removed since. */
+    | { readonly insert: string; readonly attributes?: Attributes; readonly lost?: Span };
+
+interface Step {
+    /** They apply to the text after all later steps have been reverted. */
+    edits: Reversal[];
+    readonly isDecision: boolean;
+}
+
+const sizeOf = (edit: Reversal) => ("insert" in edit ? edit.insert.length : consumed(edit));
+const isPlain = (edit: Reversal): edit is { retain: number } => "retain" in edit && Object.keys(edit.attributes ?? {}).length === 0;
+
+/** Passes edits, and divides them where necessary. An endless retain follows the last one. */
+class Reader {
+    #index = 0;
+    #used = 0;
+
+    constructor(private readonly edits: readonly Reversal[]) {}
+
+    get done(): boolean {
+        return this.#index >= this.edits.length;
+    }
+
+    get next(): Reversal {
+        return this.edits[this.#index] ?? { retain: Infinity };
+    }
+
+    get rest(): number {
+        return sizeOf(this.next) - this.#used;
+    }
+
+    take(length = this.rest): Reversal {
+        const [edit, from] = [this.next, this.#used];
+        this.#used += length;
+        if (this.rest === 0) {
+            [this.#index, this.#used] = [this.#index + 1, 0];
+        }
+        const cut = <Text extends Span>(span: Text) => ({ ...span, insert: span.insert.slice(from, from + length) });
+        return "insert" in edit ? cut(edit) : "delete" in edit ? { delete: length } : { ...edit, retain: length, struck: edit.struck && cut(edit.struck) };
+    }
+}
+
+function append(edits: Reversal[], edit: Reversal): void {
+    const last = edits.at(-1);
+    if (last && isPlain(last) && isPlain(edit)) {
+        edits[edits.length - 1] = { retain: last.retain + edit.retain };
+    } else if (last && "delete" in last && "delete" in edit) {
+        edits[edits.length - 1] = { delete: last.delete + edit.delete };
+    } else {
+        edits.push(isPlain(edit) ? { retain: edit.retain } : edit);
+    }
+}
+
+/** Returns edits with the effect of some and then of others. */
+function compose(first: readonly Reversal[], second: readonly Reversal[]): Reversal[] {
+    const [result, one, other] = [[] as Reversal[], new Reader(first), new Reader(second)];
+    while (!one.done || !other.done) {
+        if ("insert" in other.next) {
+            append(result, other.take());
+        } else if ("delete" in one.next || "lost" in one.next) {
+            append(result, one.take());
+        } else {
+            const length = Math.min(one.rest, other.rest);
+            const [earlier, later] = [one.take(length), other.take(length)];
+            if ("retain" in later && "insert" in earlier) {
+                append(result, { insert: earlier.insert, attributes: withChanges(earlier.attributes ?? {}, later.attributes ?? {}) });
+            } else if ("retain" in later && "retain" in earlier) {
+                append(result, { retain: length, attributes: { ...earlier.attributes, ...later.attributes }, struck: later.struck ?? earlier.struck });
+            } else if ("retain" in earlier) {
+                append(result, later);
+            }
+        }
+    }
+    return result;
+}
+
+/** Returns edits as they apply after a change that stays. */
+function after(edits: readonly Reversal[], change: readonly Edit[]): Reversal[] {
+    const [result, own, other] = [[] as Reversal[], new Reader(edits), new Reader(change)];
+    while (!own.done) {
+        if ("insert" in other.next) {
+            append(result, { retain: sizeOf(other.take()) });
+        } else if ("insert" in own.next) {
+            append(result, own.take());
+        } else {
+            const length = Math.min(own.rest, other.rest);
+            const [edit, changed] = [own.take(length), other.take(length)];
+            if ("retain" in changed && "retain" in edit) {
+                const kept = Object.entries(edit.attributes ?? {}).filter(([key]) => !Object.hasOwn(changed.attributes ?? {}, key));
+                const struck = kept.some(([key]) => key.startsWith(DELETION)) ? edit.struck : undefined;
+                append(result, { retain: length, attributes: Object.fromEntries(kept), struck });
+            } else if ("retain" in changed) {
+                append(result, edit);
+            } else if ("retain" in edit && edit.struck) {
+                append(result, { insert: "", lost: edit.struck });
+            }
+        }
+    }
+    return result;
+}
+
+/** Returns what reverts edits that the text does not have yet. */
+function inverseOf(text: CollaborativeText, edits: readonly Edit[]): Reversal[] {
+    const result: Reversal[] = [];
+    let position = 0;
+    for (const edit of edits) {
+        const from = position;
+        position += consumed(edit);
+        if ("insert" in edit || isPlain(edit)) {
+            append(result, "insert" in edit ? { delete: edit.insert.length } : { retain: position - from });
+            continue;
+        }
+        for (const { insert, attributes = NO_ATTRIBUTES } of text.contents(from, position) as Span[]) {
+            const changes = "delete" in edit ? undefined : (edit as { attributes: Attributes }).attributes;
+            const previous = Object.keys(changes ?? {}).map((key) => [key, valueOf(attributes, key)] as const).filter(([key, value]) => !sameJson(value, changes![key]));
+            const strikes = isStruck(changes) && !markOfKind(attributes, "insertion");
+            append(result, !changes ? { insert, attributes }
+                : { retain: insert.length, attributes: Object.fromEntries(previous), struck: strikes ? { insert, attributes: withChanges(attributes, changes) } : undefined });
+        }
+    }
+    return result;
+}
+
+function follow(steps: readonly Step[], change: readonly Edit[]): void {
+    let edits = change;
+    for (let i = steps.length - 1; i >= 0; i--) {
+        const step = steps[i]!;
+        [step.edits, edits] = [after(step.edits, edits), transformEdits(edits, step.edits, true)];
+    }
+}
+
+/** How steps are reverted. */
+export interface Reverter {
+    translate(edits: readonly Reversal[], isDecision: boolean): Translation;
+    write(stored: readonly Edit[], isDecision: boolean, origin: unknown): void;
+}
+
+export class History implements SuggestingUndo {
+    readonly #undo: Step[] = [];
+    readonly #redo: Step[] = [];
+    #capturing = false;
+
+    constructor(private readonly text: CollaborativeText, private readonly reverter: Reverter) {}
+
+    record(stored: readonly Edit[], isDecision = false): void {
+        const edits = inverseOf(this.text, stored);
+        if (edits.every(isPlain)) {
+            return;
+        }
+        const last = this.#capturing ? this.#undo.at(-1) : undefined;
+        if (last) {
+            last.edits = compose(edits, last.edits);
+        } else {
+            this.#undo.splice(0, this.#undo.push({ edits, isDecision }) - MAX_STEPS);
+        }
+        this.#redo.length = 0;
+        this.#capturing = true;
+    }
+
+    follow(edits: readonly Edit[]): void {
+        follow(this.#undo, edits);
+        follow(this.#redo, edits);
+    }
+
+    stopCapturing(): void {
+        this.#capturing = false;
+    }
+
+    clear(): void {
+        this.#undo.length = this.#redo.length = 0;
+    }
+
+    canRevert(again: boolean): boolean {
+        return (again ? this.#redo : this.#undo).length > 0;
+    }
+
+    revert(again: boolean, origin: unknown): boolean {
+        const [from, to] = again ? [this.#redo, this.#undo] : [this.#undo, this.#redo];
+        this.#capturing = false;
+        for (let step = from.pop(); step; step = from.pop()) {
+            const { stored, correction } = this.reverter.translate(step.edits, step.isDecision);
+            follow(from, correction);
+            const edits = inverseOf(this.text, stored);
+            if (!edits.every(isPlain)) {
+                to.push({ edits, isDecision: step.isDecision });
+                this.reverter.write(stored, step.isDecision, origin);
+                return true;
+            }
+        }
+        return false;
+    }
+}
