@@ -30,17 +30,17 @@ test("checksums are those of the fixtures", () => {
 
 test("the format of a block is listed with its present words", async (t) => {
     const { ada, reviewer, settle } = await open(t);
-    const words = () => ada.suggestions.list()[0].formats.map(({ key, text }) => `${key}: ${text}`).at(-1);
+    const words = () => ada.suggestions.list()[0].formats.filter(({ key }) => key === "$block").map(({ text }) => text).join("/");
     reviewer.at("|Soup").run(setBlockType(nodes.heading, { level: 2 }));
     await settle();
-    assert.equal(words(), "$block: Soup of the day");
+    assert.equal(words(), "Soup of the day");
     ada.at("|day|").type("week");
-    assert.equal(words(), "$block: Soup of the week");
+    assert.equal(words(), "Soup of the week");
     const list = ada.suggestions.list();
     ada.at("|Plum").type("A ");
     assert.equal(ada.suggestions.list(), list);
     ada.at("Soup| of").run(splitBlock);
-    assert.equal(words(), "$block: Soup");
+    assert.equal(words(), "Soup/ of the week");
     await settle();
 });
 

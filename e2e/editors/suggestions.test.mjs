@@ -189,7 +189,7 @@ test("listeners hear of suggestions and of the mode, but not of other typing", a
     await settle();
     const list = ada.suggestions.list();
     assert.deepEqual([calls, ada.listed(), ada.suggestions.range(id)], [1, ["bob -Plum +Fig"], { from: 18, to: 25 }]);
-    ada.at("|Soup").type("A ").at("Fig|").type("s");
+    ada.at("|Soup").type("A ").at("Fig|").type(",");
     await settle();
     assert.deepEqual([calls, ada.suggestions.list() === list, ada.suggestions.range(id)], [1, true, { from: 20, to: 27 }]);
     ada.suggestions.suggesting = true;

@@ -103,7 +103,7 @@ export function movedUnits(before: Excerpt, after: readonly Unit[], paste: Paste
     const lines = new Map<string, Unit[][]>();
     for (const line of source ? byLine(source.units) : byLine(before.units).filter(isChanged)) {
         const words = wordsOf(line);
-        lines.get(words)?.push(line) ?? lines.set(words, [line]);
+        lines.set(words, lines.get(words) ?? []).get(words)!.push(line);
     }
     for (const line of lines.size > 0 ? byLine(targets).filter(isChanged) : []) {
         const equal = lines.get(wordsOf(line)) ?? [];

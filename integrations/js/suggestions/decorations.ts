@@ -16,49 +16,62 @@ export interface Spec {
 
 const COLORS = { insertion: "#1a9850", deletion: "#e03131", format: "#3b82f6" };
 
-const colorOf = (kind: Mark["kind"]) => `var(--thalweg-${kind}, ${COLORS[kind]})`;
+/** A mark with the colour of its author, if there is one. */
+type Colored = Mark & { readonly color: string | undefined };
+
+export type AuthorColors = (author: { readonly id: string; readonly name: string }) => string | undefined;
+
+const colorOf = ({ kind, color }: Colored) => color ?? `var(--thalweg-${kind}, ${COLORS[kind]})`;
+
+/* An application may take the colour from other users, and it becomes a part of a style. */
+function colored(mark: Mark, colors: AuthorColors | undefined): Colored {
+    const color = colors?.({ id: mark.tag.author, name: mark.tag.name });
+    return { ...mark, color: typeof color === "string" && /^[\w\s#%.,/()-]+$/.test(color) && !/url|image|src/i.test(color) ? color : undefined };
+}
 
 /*
  * Browsers copy `text-decoration`, `background-color` and elements such as `del` to the text that replaces theirs, and the
  * editor would store that as formatting. They leave background images alone.
  */
-function styleOf(kind: Mark["kind"]): string {
+function styleOf(mark: Colored): string {
+    const { kind, color: own } = mark;
     const layer = (color: string) => `linear-gradient(${color}, ${color})`;
-    const tint = layer(`color-mix(in srgb, ${colorOf(kind)} 16%, transparent)`);
-    return `background-image: ${layer(colorOf(kind))}, ${tint}; background-size: 100% 2px, auto; background-repeat: no-repeat; `
+    const tint = layer(`color-mix(in srgb, ${colorOf(mark)} 16%, transparent)`);
+    // In one colour, only the line distinguishes an insertion from a format.
+    return `background-image: ${layer(colorOf(mark))}, ${tint}; background-size: 100% ${own && kind === "format" ? 0 : 2}px, auto; background-repeat: no-repeat; `
         + `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0`;
 }
-
-const STYLES = { insertion: styleOf("insertion"), deletion: styleOf("deletion"), format: styleOf("format") };
 
 const labelsOf = ({ tag }: Mark) => ({ "data-suggestion": tag.id, "data-author": tag.name, title: tag.name });
 const specOf = ({ kind, tag }: Mark, shape: string): Spec => ({ suggestion: tag.id, key: `${shape} ${kind} ${tag.id} ${tag.name}` });
 
-function inline(from: number, to: number, mark: Mark): Decoration {
+function inline(from: number, to: number, mark: Colored): Decoration {
     const { kind } = mark;
-    const attributes = { nodeName: "span", class: `thalweg-${kind}`, style: STYLES[kind], role: kind === "format" ? undefined : kind, ...labelsOf(mark) };
+    const attributes = { nodeName: "span", class: `thalweg-${kind}`, style: styleOf(mark), role: kind === "format" ? undefined : kind, ...labelsOf(mark) };
     // Most typing at the end of an insertion continues it, and then needs no new decoration.
     return Decoration.inline(from, to, attributes, { ...specOf(mark, "inline"), inclusiveEnd: kind === "insertion" });
 }
 
 /* A decoration of the block itself would be passed for each block that ProseMirror draws. */
-function pilcrow(position: number, mark: Mark): Decoration {
+function pilcrow(position: number, mark: Colored): Decoration {
     return Decoration.widget(position, ({ dom }) => {
         const element = dom.ownerDocument.createElement("span");
         Object.entries({ class: `thalweg-block-${mark.kind}`, ...labelsOf(mark) }).forEach(([name, value]) => element.setAttribute(name, value));
-        element.style.cssText = `${STYLES[mark.kind]}; user-select: none`;
+        element.style.cssText = `${styleOf(mark)}; user-select: none`;
         element.textContent = "¶";
         return element;
     }, { ...specOf(mark, "end"), side: 1, marks: [] });
 }
 
-function outline(from: number, to: number, mark: Mark): Decoration {
-    const style = `outline: 2px ${mark.kind === "deletion" ? "dashed" : "solid"} ${colorOf(mark.kind)}; outline-offset: 2px`;
+function outline(from: number, to: number, mark: Colored): Decoration {
+    const style = `outline: 2px ${mark.kind === "deletion" ? "dashed" : "solid"} ${colorOf(mark)}; outline-offset: 2px`;
     return Decoration.node(from, to, { class: `thalweg-block-${mark.kind}`, style, ...labelsOf(mark) }, specOf(mark, "node"));
 }
 
 /** Returns the decorations for the part of a run that is in a range of whole blocks. The state must have the present text. */
-export function decorationsOf(state: EditorState, { from, span, marks }: Run, range: TextRange, runs: Runs): Decoration[] {
+export function decorationsOf(state: EditorState, { from, span, marks: stored }: Run, range: TextRange, runs: Runs,
+    colors: AuthorColors | undefined): Decoration[] {
+    const marks = stored.map((mark) => colored(mark, colors));
     const decorations: Decoration[] = [];
     const at = (offset: number) => toEditorPosition(state, offset)!;
     for (const { 0: part, index } of span?.insert.matchAll(/[\n\uFFFC]|[^\n\uFFFC]+/g) ?? []) {

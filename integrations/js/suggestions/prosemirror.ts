@@ -7,8 +7,8 @@ import type { TextRange } from "../comments/characters.js";
 import { growthOf, transformPosition } from "../internal/edits.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
-import { decorationsOf, type Spec } from "./decorations.js";
-import type { Suggestions } from "./index.js";
+import { decorationsOf, type AuthorColors, type Spec } from "./decorations.js";
+import type { Author, Suggestions } from "./index.js";
 import { runsOf, type Runs } from "./runs.js";
 
 /* Editors read the composed text from the page shortly after the event. */
@@ -19,6 +19,8 @@ export interface HighlightOptions {
     readonly suggestions: Suggestions;
     /** Is called when other suggestions are at the selection, with the result of {@link suggestionsAt}. */
     readonly onSelect?: ((ids: readonly string[]) => void) | undefined;
+    /** Returns the CSS colour of an author's highlights, which must not change. Without one, each kind of change has its colour. */
+    readonly colorOf?: ((author: Author) => string | undefined) | undefined;
 }
 
 interface Highlights {
@@ -58,7 +60,7 @@ function surroundings(state: EditorState, runs: Runs, decorations: DecorationSet
 }
 
 /** Returns the decorations with those around a range made anew, or undefined if they are right. */
-function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, range: TextRange): DecorationSet | undefined {
+function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, range: TextRange, colors: AuthorColors | undefined): DecorationSet | undefined {
     const [start, end] = [range.from, range.to].map((position) => state.doc.resolve(Math.min(position, state.doc.content.size)));
     // Merged cells show blocks in another order than the text has, but inside their table.
     const isTyping = start!.parent.isTextblock && start!.sameParent(end!);
@@ -69,7 +71,7 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     const stored = { from: toTextPosition(state, from + edge)! - edge, to: toTextPosition(state, to - edge)! + edge };
     const isInside = (decoration: Decoration) => decoration.to > from && decoration.from < to;
     // The parts of one format have the same decoration.
-    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored, runs)).filter(isInside)
+    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored, runs, colors)).filter(isInside)
         .map((decoration) => [identity(decoration), decoration]));
     const shown = decorations.find(from, to).filter(isInside);
     const missing = new Map(wanted);
@@ -88,7 +90,7 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
  * and the name of the author in `data-author` and `title`. CSS variables with the names of the classes set the colours. A block
  * has a pilcrow, or an outline if it has no content, with a class such as `thalweg-block-insertion`.
  */
-export function suggestionHighlights({ suggestions, onSelect }: HighlightOptions): Plugin {
+export function suggestionHighlights({ suggestions, onSelect, colorOf }: HighlightOptions): Plugin {
     const runs = runsOf.get(suggestions);
     if (!runs) {
         throw Object.assign(new TypeError(`suggestions must be an instance of Suggestions, was ${String(suggestions)}`), { code: "argument" });
@@ -121,7 +123,7 @@ export function suggestionHighlights({ suggestions, onSelect }: HighlightOptions
                     if (changed) {
                         checked.add(changed);
                     }
-                    const decorations = range && corrected(state, runs, highlights.decorations, range);
+                    const decorations = range && corrected(state, runs, highlights.decorations, range, colorOf);
                     if (decorations) {
                         view.dispatch(state.tr.setMeta(key, decorations).setMeta("addToHistory", false));
                     }

@@ -62,7 +62,7 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
             StarterKit.configure({ undoRedo: false }),
             // With `part`, the editor is read-only for a user who may only comment.
             Collaboration.configure({ text, container: doc, part: "board", suggestions, user: { name, color: colorOf(name) } }),
-            SuggestionHighlights.configure({ suggestions, onSelect: setSelectedSuggestions }),
+            SuggestionHighlights.configure({ suggestions, onSelect: setSelectedSuggestions, colorOf: ({ id }) => colorOf(id) }),
             CommentHighlights.configure({ comments, onSelect: setSelected }),
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },

@@ -289,6 +289,9 @@ class BoardSampleIT {
         }
         assertThat(button(guest, "Accept")).hasCount(0);
         assertThat(button(guest, "Decline")).hasCount(1);
+        assertThat(editor.locator(".thalweg-insertion")
+                .evaluateAll("all => new Set(all.map((each) => getComputedStyle(each).backgroundImage)).size"))
+                .as("the colours of two authors").isEqualTo(2);
         discussSuggestions();
         check(editor, "suggestions");
         check(guest, "suggestions-phone");
