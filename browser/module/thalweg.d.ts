@@ -735,6 +735,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * then also {@link dirty}, it differs from the locked document by edits that are sent after it is unlocked.
      */
     readonly locked: boolean;
+    /** The user claim of the latest access token, also while there is no connection. It is empty if that is unknown. */
+    readonly user: { readonly [name: string]: JsonValue };
     /**
      * Whether the user may edit an initial object: the document has it and is not {@link readOnly}, and neither the token nor a
      * lock limits edits to others.
@@ -815,6 +817,13 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * listener is not set. Without a store, set it before the edits are made.
      */
     onReturnedWork(listener: (work: ReturnedWork<S>) => void): void;
+    /**
+     * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
+     * first: immediately, and whenever that changes. Without a store, work is collected from the first call on.
+     *
+     * @returns a function that removes the listener
+     */
+    watchReturnedWork(listener: (work: readonly ReturnedWork<S>[]) => void): () => void;
     /**
      * Deletes the edits that the service has not acknowledged, including those of earlier openings and those that wait for
      * {@link onUnsentWork}. Edits that are on their way may still arrive. If this container has pending edits, the document

@@ -65,7 +65,17 @@ await assert.rejects(rum.merge(), { status: 403, message: /crates/ });
 assert.deepEqual([reasons.length, rum.initialObjects.cargo.get("rum")], [1, true]);
 await assertStored(["salt", "tea", "wool"]);
 await assert.rejects(rum.uploadBlob(new Uint8Array(1)), /a draft cannot upload/);
+const picture = await ship.uploadBlob(new Uint8Array([7]));
+cargo.set("picture", picture);
+await ship.synced();
+assert.deepEqual([...await rum.readBlob(picture)], [7]);
+await assert.rejects(rum.readBlob({ ...picture, url: `${picture.url}0` }), { status: 404 });
 await assert.rejects(client.draft("barge"), { status: 404 });
 await assert.rejects(client.draft("ship", schema, { sequenceNumber: NaN }), /sequenceNumber/);
 console.log("refused");
 service.close();
+
+// A server that only renders pages may lack the class.
+delete globalThis.WebSocket;
+const rendering = new ThalwegClient({ url: "http://127.0.0.1:1", tokenProvider: { fetchToken: async () => "" } });
+await assert.rejects(rendering.draft("ship"), /webSocket is missing/);

@@ -1,6 +1,9 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.Journal;
+import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.platform.BrowserBytes;
@@ -26,18 +29,24 @@ import org.teavm.jso.JSObject;
  * store is being cleared.
  *
  * The browser aborts the transactions of a page that ends. So such a page puts its last edits into the local storage,
- * which is synchronous, and the next client that has the text open moves them to the database.
+ * which is synchronous, and the next client that has the text open moves them to the database. For a service document, it
+ * puts the appends there that it has started, and any client repeats them. Their expected versions make that harmless.
  */
 final class DatabaseStore extends DeviceStore {
     private static final int PATIENCE_MILLIS = 200;
+    private static final int FIRST_VERSION = 1_000_000_000;
+    /* The byte 255, which UTF-8 lacks. */
+    private static final String SEPARATOR = "\u00ff";
     private static final Map<String, List<Open>> OPEN = new HashMap<>();
 
     private final BrowserJournal database;
-    private final String prefix;
+    /** The start of the keys in the local storage. */
+    final String prefix;
     private final BrowserChannel channel;
-    private @Nullable StoredDocument<?> text;
-    private @Nullable JSObject listeners;
-    private boolean leaving;
+    private @Nullable Open text;
+    /* Saves the edits of the text, or recovers those of other pages. As a task, it is missing in programs without texts. */
+    private @Nullable Runnable textOnPageEvent;
+    private final JSObject listeners;
     /* The streams that a service document has claimed through this connection. */
     private final Set<String> claims = new HashSet<>();
 
@@ -68,6 +77,18 @@ final class DatabaseStore extends DeviceStore {
                 }
             }
         });
+        listeners = listen(type -> {
+            ending = type.equals("pagehide") || (ending && type.equals("storage"));
+            if (ending) {
+                for (Open document : List.copyOf(open)) {
+                    document.ending();
+                }
+            }
+            if (textOnPageEvent != null) {
+                textOnPageEvent.run();
+            }
+        });
+        repeatAppends();
     }
 
     /** Connects to a database, which is created if it does not exist. */
@@ -79,21 +100,20 @@ final class DatabaseStore extends DeviceStore {
     /** Keeps a text up to date with other pages, and saves its edits when this page ends. */
     void watch(StoredDocument<?> opened) {
         text = opened;
-        listeners = listen(type -> {
-            leaving = type.equals("pagehide") || (leaving && type.equals("storage"));
-            if (leaving) {
+        textOnPageEvent = () -> {
+            if (ending) {
                 edited();
             } else {
                 recover(opened);
             }
-        });
+        };
         recover(opened);
     }
 
     /** Call this method after each edit. */
     void edited() {
-        StoredDocument<?> edited = text;
-        byte[] record = leaving && edited != null ? edited.unstored() : null;
+        StoredDocument<?> edited = (StoredDocument<?>) text;
+        byte[] record = ending && edited != null ? edited.unstored() : null;
         if (edited != null && record != null) {
             BrowserStorage.putLasting(prefix + edited.key() + "/" + edited.agent(),
                     BrowserBytes.text(record));
@@ -115,11 +135,70 @@ final class DatabaseStore extends DeviceStore {
     }
 
     @Override
+    public void writeAhead(String stream, int expected, List<byte[]> records) {
+        String texts = "";
+        for (byte[] record : records) {
+            texts += BrowserBytes.text(record) + SEPARATOR;
+        }
+        // The constant gives all versions ten digits, so that the keys are sorted by them.
+        String key = prefix + stream + "/" + (FIRST_VERSION + expected);
+        BrowserStorage.putLasting(key, texts);
+        append(key, stream, expected, records);
+    }
+
+    /* Later transactions run after these, so nobody needs to wait. */
+    private void repeatAppends() {
+        for (String key : keys(prefix + LOG)) {
+            List<byte[]> records = new ArrayList<>();
+            for (String record : records(key, SEPARATOR)) {
+                records.add(BrowserBytes.of(record));
+            }
+            int expected = version(key) - FIRST_VERSION;
+            if (expected >= 0 && !records.isEmpty()) {
+                append(key, key.substring(prefix.length(), key.lastIndexOf('/')), expected, records);
+            }
+        }
+    }
+
+    private void append(String key, String stream, int expected, List<byte[]> records) {
+        database.append(stream, expected, records, new Outcome<>() {
+            @Override
+            public void succeeded(StreamExtent extent) {
+                remove(key);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                // The stream may lack an earlier append, for which there was no room.
+                if (failure.code() == Journal.STALE && isFirst(key)) {
+                    remove(key);
+                }
+            }
+        });
+    }
+
+    @JSBody(params = "key", script = """
+            try {
+              return !Object.keys(localStorage).some(function(other) {
+                return other < key && other.startsWith(key.slice(0, -10));
+              });
+            } catch (e) { return false; }""")
+    private static native boolean isFirst(String key);
+
+    @JSBody(params = {"key", "separator"},
+            script = "return (localStorage.getItem(key) || '').split(separator).filter(Boolean);")
+    private static native String[] records(String key, String separator);
+
+    @JSBody(params = "key", script = "return key.slice(-10) | 0;")
+    private static native int version(String key);
+
+    @Override
     public void claim(String stream, boolean patient, Consumer<@Nullable Runnable> result) {
         int patience = patient ? PATIENCE_MILLIS : 0;
         Consumer<@Nullable Runnable> noting = release -> {
             if (release != null) {
                 claims.add(stream);
+                repeatAppends();
             }
             result.accept(release);
         };
@@ -189,9 +268,7 @@ final class DatabaseStore extends DeviceStore {
         text = null;
         database.close();
         channel.close();
-        if (listeners != null) {
-            stop(listeners);
-        }
+        stop(listeners);
     }
 
     @JSBody(params = "listener", script = """
@@ -209,11 +286,11 @@ final class DatabaseStore extends DeviceStore {
 
     @JSBody(params = "prefix", script = """
             try {
-              return Object.keys(localStorage).filter(function(key) { return key.startsWith(prefix); });
+              return Object.keys(localStorage).filter(function(key) { return key.startsWith(prefix); }).sort();
             } catch (e) { return []; }""")
     private static native String[] keys(String prefix);
 
-    @JSBody(params = "key", script = "localStorage.removeItem(key);")
+    @JSBody(params = "key", script = "try { localStorage.removeItem(key); } catch (e) {}")
     private static native void remove(String key);
 
     @JSBody(params = "name", script = "indexedDB.deleteDatabase(name);")

@@ -42,6 +42,7 @@ public final class JsClient {
     private static final String POINT = "sequenceNumber";
 
     private final Platform platform;
+    private final JSObject webSocket;
     private final @Nullable ServiceEndpoint endpoint;
     private final TokenProvider tokens;
     private final Client client;
@@ -57,13 +58,17 @@ public final class JsClient {
     public JsClient(JSObject options) {
         Errors.install();
         endpoint = ServiceOptions.endpoint(options);
-        platform = BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket")));
+        JSObject given = Js.member(options, "webSocket");
+        // A server that only renders pages needs no class, so its lack is reported when a document is opened.
+        webSocket = Js.missing(given) ? BrowserSockets.own() : BrowserSockets.required(given);
+        platform = BrowserPlatform.create(webSocket);
         tokens = new JsTokens(Js.member(options, "tokenProvider"));
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
         memory = null;
         opened = container -> {};
+        JsStore.offerListing(this, options, ServiceOptions.tenant(options));
     }
 
     /** Creates a client of an in-memory service, which is notified of each container. */
@@ -72,6 +77,7 @@ public final class JsClient {
         this.memory = memory;
         this.opened = opened;
         this.platform = platform;
+        webSocket = Js.undefined();
         endpoint = new ServiceEndpoint("", "", "", "none");
         tokens = (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts"));
         client = client(Js.optionalText(Js.member(options, "mode"), "mode")).granted(user, List.of());
@@ -189,7 +195,7 @@ public final class JsClient {
         private JsContainer end(Container container, @Nullable JsStore opened) {
             JsContainer made = created;
             JsContainer result = made != null && made.container() == container ? made : wrap(container, schema);
-            result.store = opened;
+            JsStore.assign(opened, result);
             return result.recordingEdits(undoAll);
         }
     }
@@ -424,6 +430,9 @@ public final class JsClient {
     private ContainerServices services(ServiceEndpoint at, boolean summarizes) {
         if (memory != null && !at.ordererUrl().isEmpty()) {
             throw new IllegalArgumentException("a client of an in-memory service opens documents by id, not by URL");
+        }
+        if (memory == null) {
+            BrowserSockets.required(webSocket);
         }
         ContainerServices plain = new ContainerServices(
                 memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,

@@ -290,6 +290,12 @@ public class JsContainer {
     }
 
     @JSExport
+    @JSProperty
+    public JSObject getUser() {
+        return Js.out(container.user());
+    }
+
+    @JSExport
     public boolean canEdit(JSObject part) {
         return container.canEdit(Js.text(part, "part"));
     }
@@ -486,8 +492,8 @@ public class JsContainer {
     public void replaceWhenOutdated(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         container.replaceWhenOutdated(replacement -> {
-            JsContainer next = new JsContainer(replacement.container(), platform, typed);
-            next.store = store;
+            JsContainer next = sibling(replacement.container());
+            JsStore.assign(store, next);
             next.unsent = unsent;
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;
@@ -528,12 +534,29 @@ public class JsContainer {
 
     @JSExport
     public void onUnsentWork(JSObject listener) {
-        JsStore.require(store).onUnsentWork(listener, document -> new JsContainer(document, platform, typed));
+        JsStore.require(store).onUnsentWork(listener, this::sibling);
     }
 
     @JSExport
     public void onReturnedWork(JSObject listener) {
-        JsUnsentEdits.onReturned(container, listener, document -> new JsContainer(document, platform, typed));
+        unsent.returned.listen(listener, store != null);
+        followReturnedWork();
+    }
+
+    /** Adds a listener, and returns a function that removes it. */
+    @JSExport
+    public JSObject watchReturnedWork(JSObject listener) {
+        JSObject remove = unsent.returned.watch(listener);
+        followReturnedWork();
+        return remove;
+    }
+
+    private void followReturnedWork() {
+        unsent.returned.follow(store == null ? container : store.container(), this::sibling);
+    }
+
+    private JsContainer sibling(Container other) {
+        return new JsContainer(other, platform, typed);
     }
 
     @JSExport
@@ -544,6 +567,7 @@ public class JsContainer {
                 done.succeeded(true);
             } else {
                 JsStore.require(store).discardPending(done);
+                unsent.returned.clear();
             }
         }, done -> Js.undefined());
     }

@@ -30,6 +30,8 @@ final class JsStore {
     private final List<Outcome<Boolean>> closing = new ArrayList<>();
     private boolean released;
     private @Nullable Failure damage;
+    /* Where thalweg/forms keeps unfinished values in the local storage, or null. */
+    private @Nullable String typed;
 
     private JsStore(StoredContainer stored, @Nullable Failure damage) {
         this.stored = stored;
@@ -41,6 +43,11 @@ final class JsStore {
         void accept(boolean received);
     }
 
+    @JSFunctor
+    private interface Listing extends JSObject {
+        JSObject list(String name);
+    }
+
     /** Opens a document; see {@link StoredContainer#open}. */
     static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
@@ -49,6 +56,10 @@ final class JsStore {
                 services,
                 schema, online, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
                     JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
+                    if (store instanceof DatabaseStore database) {
+                        opened.typed = database.prefix + "typed/"
+                                + DeviceStore.key("doc", url.endpoint().tenant(), url.documentId()) + "/";
+                    }
                     stored.whenClosed(() -> release.accept(opened::released));
                     outcome.succeeded(opened);
                 }));
@@ -101,6 +112,21 @@ final class JsStore {
                 done -> Js.undefined());
     }
 
+    /** Lets {@code stores/unsent.ts} read the options of a client, and list the unsent streams of a database. */
+    static void offerListing(JsClient client, JSObject options, String tenant) {
+        offerListing(client, options, tenant, name -> JsPromises.<List<String>>start(Js.undefined(),
+                outcome -> DatabaseStore.open(name, Outcome.then(outcome, store -> store.listUnsent(
+                        Outcome.then(TextStore.releasing(store::close, outcome), streams -> {
+                            store.close();
+                            outcome.succeeded(streams);
+                        })))),
+                streams -> Js.out(String.join("\n", streams))));
+    }
+
+    @JSBody(params = {"client", "options", "tenant", "list"},
+            script = "client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list]; };")
+    private static native void offerListing(Object client, JSObject options, String tenant, Listing list);
+
     /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */
     static JsStore require(@Nullable JsStore store) {
         if (store == null) {
@@ -108,6 +134,17 @@ final class JsStore {
         }
         return store;
     }
+
+    /** Makes a store, or none, that of a container. */
+    static void assign(@Nullable JsStore store, JsContainer container) {
+        container.store = store;
+        if (store != null && store.typed != null) {
+            tellForms(container, store.typed);
+        }
+    }
+
+    @JSBody(params = {"container", "prefix"}, script = "container[Symbol.for('thalweg.typed')] = prefix;")
+    private static native void tellForms(Object container, String prefix);
 
     Container container() {
         return stored.container();

@@ -1,6 +1,5 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.container.Container;
 import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
@@ -8,7 +7,6 @@ import dev.thalweg.container.internal.DeferredEdits;
 import dev.thalweg.container.internal.RejectedEdits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
@@ -19,6 +17,7 @@ import org.teavm.jso.JSObject;
  */
 final class JsUnsentEdits {
     final RejectedEdits rejections = new RejectedEdits();
+    final JsReturnedWork returned = new JsReturnedWork();
     private final DeferredEdits deferrals = new DeferredEdits();
     private List<UnsentEdit> waiting = new ArrayList<>();
     private @Nullable JSObject listener;
@@ -78,19 +77,6 @@ final class JsUnsentEdits {
             listener({reason: reason, attempts: attempts, edits: edits, discard: discard});""")
     private static native void tellDeferred(JSObject listener, String reason, int attempts, JSObject edits,
             JSObject discard);
-
-    /** @param wrap returns the JavaScript object of a container */
-    static void onReturned(Container container, JSObject function, Function<Container, JsContainer> wrap) {
-        JSObject checked = Js.function(function, "listener");
-        container.onReturnedWork(work -> {
-            JSObject event = Js.object();
-            Js.define(event, "document", wrap.apply(work.document()));
-            Js.define(event, "edits", JsStore.edits(work.edits()));
-            Js.define(event, "reason", Js.out(work.reason()));
-            Js.define(event, "dismiss", JsListeners.function(work::dismiss));
-            JsStore.call(checked, event);
-        });
-    }
 
     /** Adds the edits from an index on. */
     void add(List<UnsentEdit> edits, int from) {

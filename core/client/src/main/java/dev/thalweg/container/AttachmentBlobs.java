@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,9 @@ final class AttachmentBlobs implements PendingOp.Owner {
     /** Null without a store. */
     @Nullable
     Cache cache;
+    /** In a draft: reads a blob by its name, which the document may have received after the draft's state. */
+    @Nullable
+    BiConsumer<String, Outcome<byte[]>> later;
 
     private final Submissions submissions;
     private final Ids ids;
@@ -107,8 +111,10 @@ final class AttachmentBlobs implements PendingOp.Owner {
         byte[] bytes = waiting.get(String.valueOf(name));
         if (bytes != null) {
             outcome.succeeded(bytes.clone());
+        } else if (storageId == null && name != null && later != null) {
+            later.accept(name, outcome);
         } else if (storageId == null) {
-            outcome.failed(Failure.permanent(404, "the document has no blob " + handle.path()));
+            outcome.failed(missing(handle));
         } else if (cache == null) {
             service.get().readBlob(storageId, outcome);
         } else {
@@ -124,6 +130,10 @@ final class AttachmentBlobs implements PendingOp.Owner {
                 }));
             });
         }
+    }
+
+    static Failure missing(Handle handle) {
+        return Failure.permanent(404, "the document has no blob " + handle.path());
     }
 
     private void keep(String storageId, byte @Nullable [] bytes) {

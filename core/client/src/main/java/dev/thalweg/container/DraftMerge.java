@@ -32,6 +32,9 @@ final class DraftMerge {
     private final DraftService service;
     private final PendingState pending;
     private final int point;
+    /* What the draft permitted before the merge. */
+    private final List<String> scopes;
+    private final boolean readOnly;
     private final Set<Channel> edited = new HashSet<>();
     private final Outcome<Integer> outcome;
     /* The sequence number of the last own operation, or 0. */
@@ -46,6 +49,8 @@ final class DraftMerge {
         this.conditional = conditional;
         this.outcome = outcome;
         pending = container.submissions.pending;
+        scopes = container.connection.scopes;
+        readOnly = container.connection.readOnly();
     }
 
     void start() {
@@ -231,8 +236,15 @@ final class DraftMerge {
         container.submissions.pause();
         container.connection.disconnect("the merge has failed");
         container.merging = incomplete();
+        // Without a connection, the draft would never learn that a lock has ended. The next merge finds that out.
+        boolean locked = container.locked();
+        if (locked) {
+            container.connection.scopes = scopes;
+        }
         if (container.writable()) {
             container.events.readOnlyChanged(false);
+        } else if (locked) {
+            container.connection.setReadOnly(readOnly);
         }
     }
 

@@ -2,10 +2,14 @@ package dev.thalweg.container;
 
 import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.container.internal.RejectedEdits;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.driver.DocumentService;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.WriteScopes;
+import java.util.List;
 
 /** A draft from its opening until it is merged or closed. */
 final class OpenDraft implements Mergeable {
@@ -50,8 +54,40 @@ final class OpenDraft implements Mergeable {
                 Outcome.then(outcome, container -> {
                     container.disconnect();
                     container.connection.setReadOnly(document.isReadOnly());
+                    container.parts.blobs.later = (name, read) -> readLaterBlob(document, name,
+                            container.sequenceNumber(), new ChunkReassembler(), read);
                     new OpenDraft(container, service).anchor(document, outcome);
                 }));
+    }
+
+    /* Only the operation that adds a blob tells its storage id. The draft must not process it before a merge. */
+    private static void readLaterBlob(DocumentService document, String name, int after, ChunkReassembler chunks,
+            Outcome<byte[]> outcome) {
+        document.deltas(after, Integer.MAX_VALUE, Outcome.then(outcome, page -> {
+            for (SequencedMessage message : page) {
+                for (MessageDecoder.Envelope envelope : envelopes(message, chunks)) {
+                    if (name.equals(StoredOperation.string(envelope.metadata(), "localId"))) {
+                        document.readBlob(StoredOperation.string(envelope.metadata(), "blobId"), outcome);
+                        return;
+                    }
+                }
+            }
+            if (page.isEmpty()) {
+                outcome.failed(AttachmentBlobs.missing(Handle.blob(name)));
+            } else {
+                readLaterBlob(document, name, page.get(page.size() - 1).sequenceNumber(), chunks, outcome);
+            }
+        }));
+    }
+
+    private static List<MessageDecoder.Envelope> envelopes(SequencedMessage message, ChunkReassembler chunks) {
+        try {
+            return MessageDecoder.decode(message, String.valueOf(message.clientId()),
+                    chunks) instanceof MessageDecoder.Content.Envelopes content ? content.envelopes() : List.of();
+        } catch (ProtocolException e) {
+            // It is no operation of the runtime.
+            return List.of();
+        }
     }
 
     /*

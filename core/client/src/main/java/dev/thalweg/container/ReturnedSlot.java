@@ -39,11 +39,9 @@ final class ReturnedSlot {
         } else if (copy.returned.isEmpty()) {
             delete(() -> write(outcome));
         } else if (present == null) {
-            owner.opening.newSlot(true, fresh -> {
-                slot = fresh;
-                replacements = -1;
-                write(outcome);
-            });
+            replacements = -1;
+            slot = owner.opening.newSlot(true);
+            slot.claim(false, () -> write(outcome));
         } else if (replacements == copy.unsentReplacements && listening == copy.listening) {
             outcome.succeeded(true);
         } else {
@@ -51,11 +49,28 @@ final class ReturnedSlot {
         }
     }
 
-    private void write(StoreSlot into, StoredCopy copy, Outcome<Boolean> outcome) {
+    /** See {@link StoreSlot#writeAhead}. */
+    void writeAhead() {
+        if (slot == null && !owner.copy.returned.isEmpty()) {
+            replacements = -1;
+            slot = owner.opening.newSlot(true);
+            slot.claim(false, () -> {});
+        }
+        if (slot != null && replacements != owner.copy.unsentReplacements) {
+            slot.writeAhead(work(slot));
+        }
+    }
+
+    private StoredCopy work(StoreSlot into) {
         StoredCopy work = new StoredCopy();
-        work.addReturnedOf(copy);
-        int written = copy.unsentReplacements;
+        work.addReturnedOf(owner.copy);
         into.state.address = owner.opening.address;
+        return work;
+    }
+
+    private void write(StoreSlot into, StoredCopy copy, Outcome<Boolean> outcome) {
+        StoredCopy work = work(into);
+        int written = copy.unsentReplacements;
         into.write(work, new Outcome<>() {
             @Override
             public void succeeded(Boolean stored) {

@@ -136,6 +136,7 @@ final class StoreFormat {
         copy.readOnly = json.optionalBool("readOnly", false);
         copy.listening |= json.optionalBool("listening", false);
         copy.scopes = json.has("scopes") ? json.array("scopes").strings() : List.of();
+        copy.user = json.get("user") instanceof JsonObject user ? user : JsonObject.EMPTY;
     }
 
     private List<StoredCopy> states(JsonObject json, String name) throws ProtocolException {
@@ -226,6 +227,9 @@ final class StoreFormat {
         writer.name("clientId").string(copy.clientId).name("readOnly").bool(copy.readOnly);
         if (!copy.scopes.isEmpty()) {
             writer.name("scopes").value(JsonArray.ofStrings(copy.scopes));
+        }
+        if (copy.user.size() > 0) {
+            writer.name("user").value(copy.user);
         }
         if (copy.listening) {
             writer.name("listening").bool(true);

@@ -56,6 +56,8 @@ final class StoreSlot {
     private double firstBytes;
     /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
     private @Nullable Consumer<List<JournalEntry>> inDoubt;
+    /* Writes the records of the last write ahead, unless they are known to be in the stream. */
+    private @Nullable Runnable unconfirmed;
 
     StoreSlot(DeviceStore store, String stream, boolean forReturnedWork) {
         this.store = store;
@@ -155,6 +157,22 @@ final class StoreSlot {
             }));
             return;
         }
+        append(source, outcome);
+    }
+
+    /**
+     * Writes what the stream lacks of a copy with {@link DeviceStore#writeAhead}, also during another write. If that does not
+     * take effect, the next write fails with {@link Journal#STALE}.
+     */
+    void writeAhead(StoredCopy source) {
+        if (unconfirmed != null) {
+            unconfirmed.run();
+        }
+        append(source, null);
+    }
+
+    /* Without an outcome, the records are written ahead. */
+    private void append(StoredCopy source, @Nullable Outcome<Boolean> outcome) {
         boolean reset = source.batchReplacements != batchReplacements || source.lastWithdrawn >= batches;
         // Each rejection can replace all batches, and brings no message that would make a new summary due.
         boolean whole = source != written || source.baseReplacements != baseReplacements
@@ -173,13 +191,20 @@ final class StoreSlot {
         records.add(changes);
         int size = Math.max(changes.length, records.get(0).length);
         if (size > JournalLimits.MAX_RECORD) {
-            outcome.failed(Failure.permanent(0, "a record has " + size + " bytes, the limit is "
-                    + JournalLimits.MAX_RECORD));
+            if (outcome != null) {
+                outcome.failed(Failure.permanent(0, "a record has " + size + " bytes, the limit is "
+                        + JournalLimits.MAX_RECORD));
+            }
             return;
         }
         Runnable note = note(source);
         int before = version;
         Runnable appended = () -> {
+            if (version != before) {
+                // They were written ahead meanwhile.
+                return;
+            }
+            unconfirmed = null;
             version += records.size();
             number += records.size();
             if (base != null) {
@@ -190,6 +215,15 @@ final class StoreSlot {
             recordBytes += changes.length;
             note.run();
         };
+        Runnable ahead = () -> {
+            store.writeAhead(stream, before, records);
+            appended.run();
+        };
+        if (outcome == null) {
+            ahead.run();
+            return;
+        }
+        unconfirmed = ahead;
         inDoubt = found -> {
             if (found.size() == records.size() && found.get(found.size() - 1) instanceof JournalEntry.Intact last
                     && Arrays.equals(last.bytes(), changes)) {

@@ -39,6 +39,8 @@ final class StoreWriter {
     private boolean urgent;
     /* Whether the copy has changed since the start of the last write, or that write has failed. */
     private boolean changed;
+    /* Whether it has changed since it was last written ahead. */
+    private boolean changedAhead;
     private boolean writing;
     private boolean failing;
     private boolean stopped;
@@ -79,6 +81,21 @@ final class StoreWriter {
     void changed(boolean now) {
         changed = true;
         schedule(now && (!failing || owner.container().disposed()));
+        if (opening.store.ending && !changedAhead) {
+            timers.afterTurn(this::writeAhead);
+        }
+        changedAhead = true;
+    }
+
+    /** Saves the copy without waiting for the journal, because the program is about to end. */
+    void writeAhead() {
+        owner.update();
+        if (changedAhead && (changed || writing) && !stopped && !owner.isReleased() && copy.base != null) {
+            returned.writeAhead();
+            describe();
+            slot.writeAhead(copy);
+        }
+        changedAhead = false;
     }
 
     /** Deletes another slot, which must be claimed, after the next write. */
@@ -172,7 +189,7 @@ final class StoreWriter {
                 }
                 // Another client has taken the slot, or the store was deleted.
                 slot.release();
-                opening.newSlot(false, fresh -> {
+                opening.claimNewSlot(fresh -> {
                     slot = fresh;
                     write(this);
                 });
@@ -194,17 +211,21 @@ final class StoreWriter {
         }
         // After a crash between the two writes, work is returned twice instead of never.
         returned.write(Outcome.then(outcome, kept -> {
-            Connection connection = owner.container().connection;
-            copy.readOnly = connection.readOnly();
-            copy.scopes = copy.readOnly || Scopes.contain(connection.scopes, Scopes.WRITE) ? List.of()
-                    : connection.scopes;
-            slot.state.address = opening.address;
+            describe();
             if (copy.base == null) {
                 outcome.failed(Failure.temporary(0, "there is no summary that this program can continue from"));
             } else {
                 slot.write(copy, outcome);
             }
         }));
+    }
+
+    private void describe() {
+        Connection connection = owner.container().connection;
+        copy.readOnly = connection.readOnly();
+        copy.user = connection.user;
+        copy.scopes = copy.readOnly || Scopes.contain(connection.scopes, Scopes.WRITE) ? List.of() : connection.scopes;
+        slot.state.address = opening.address;
     }
 
     private void written(List<Outcome<Boolean>> answers, @Nullable Failure cause) {

@@ -238,6 +238,9 @@ public final class StoredContainer {
             if (!copy.scopes.isEmpty()) {
                 container.connection.scopes = copy.scopes;
             }
+            if (container.user().size() == 0) {
+                container.connection.user = copy.user;
+            }
             container.connection.setReadOnly(copy.readOnly);
         }
         deferred.resume();
@@ -374,13 +377,18 @@ public final class StoredContainer {
         writer.changed(true);
     }
 
-    /** Brings the copy up to date. Called before each write. */
-    void prepare() {
-        Container container = container();
-        container.flush();
-        if (!container.dirty() && !copy.batches.isEmpty()) {
+    /** Brings the copy up to date. */
+    void update() {
+        container().flush();
+        if (!container().dirty() && !copy.batches.isEmpty()) {
             copy.replaceBatches(new ArrayList<>());
         }
+    }
+
+    /** Called before each write. */
+    void prepare() {
+        Container container = container();
+        update();
         OtherSlots owner = helped;
         if (owner != null && !container.dirty() && !container.disposed()) {
             opening.store.open.remove(hooks);
@@ -475,6 +483,11 @@ public final class StoredContainer {
         @Override
         public void whenStored(Outcome<Boolean> outcome) {
             StoredContainer.this.whenStored(outcome);
+        }
+
+        @Override
+        public void ending() {
+            writer.writeAhead();
         }
 
         @Override

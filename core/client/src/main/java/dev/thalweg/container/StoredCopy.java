@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,8 @@ final class StoredCopy {
     boolean readOnly;
     /** The scopes of the last connection if they were limited to parts; otherwise none. */
     List<String> scopes = List.of();
+    /** The user claim of the latest token, or an empty object. */
+    JsonObject user = JsonObject.EMPTY;
 
     /** Returns the sequence number of the last message. */
     int end() {

@@ -39,10 +39,15 @@ final class StoredOpening {
         returnedPrefix = DeviceStore.LOG + DeviceStore.key("returned", url.endpoint().tenant(), documentId) + "/";
     }
 
-    /** Returns a slot that does not exist yet. */
-    void newSlot(boolean forReturnedWork, Consumer<StoreSlot> then) {
-        StoreSlot slot = new StoreSlot(store,
+    /** Returns a slot that does not exist yet, without claiming it. */
+    StoreSlot newSlot(boolean forReturnedWork) {
+        return new StoreSlot(store,
                 (forReturnedWork ? returnedPrefix : prefix) + services.ids().uuid().substring(0, 7), forReturnedWork);
+    }
+
+    /** Claims a slot for the document that does not exist yet. */
+    void claimNewSlot(Consumer<StoreSlot> then) {
+        StoreSlot slot = newSlot(false);
         slot.claim(false, () -> then.accept(slot));
     }
 
@@ -241,7 +246,7 @@ final class StoredOpening {
         };
         // Slots with returned work come last.
         if (taken.isEmpty() || taken.get(0).forReturnedWork) {
-            newSlot(false, start);
+            claimNewSlot(start);
         } else {
             start.accept(taken.remove(0));
         }
@@ -261,6 +266,7 @@ final class StoredOpening {
             copy.messages.addAll(newest.messages);
             copy.readOnly = newest.readOnly;
             copy.scopes = newest.scopes;
+            copy.user = newest.user;
             copy.listening = newest.listening;
         }
         return copy;

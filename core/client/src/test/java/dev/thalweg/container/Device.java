@@ -125,6 +125,11 @@ final class Device {
                         result.accept(() -> claims.remove(stream, Program.this));
                     }
                 }
+
+                @Override
+                public void writeAhead(String stream, int expected, List<byte[]> records) {
+                    disk.append(stream, expected, records, Outcome.ignored());
+                }
             };
             ContainerServices services = new ContainerServices(
                     refusingBlobs(ServiceFactory.class, rig.front.apply(link)), this, rig.ids, types,
@@ -194,6 +199,12 @@ final class Device {
                 received.succeeded(true);
             });
             return all;
+        }
+
+        /** Announces the end of the program, as a page does that is being left. */
+        void leave() {
+            store.ending = true;
+            List.copyOf(store.open).forEach(DeviceStore.Open::ending);
         }
 
         /** Ends the program without notice. What it has sent is lost. */

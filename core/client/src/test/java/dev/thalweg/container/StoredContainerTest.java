@@ -80,6 +80,36 @@ class StoredContainerTest {
     }
 
     @Test
+    void theLastEditsSurviveLeavingAtEachMomentOfAWrite() {
+        Program program = first;
+        int edits = 0;
+        // A page in the cache of the browser continues after it was left.
+        for (boolean continues : List.of(false, true)) {
+            for (int millis = 0; millis < 8; millis++) {
+                program.link.cut();
+                counter(program).increment(1);
+                program.opened.get().whenStored(Outcome.ignored());
+                rig.timers.advance(millis);
+                counter(program).increment(1);
+                program.leave();
+                edits += 2;
+                if (continues) {
+                    program.store.ending = false;
+                    counter(program).increment(1);
+                    edits++;
+                    program.store();
+                }
+                assertThat(program.failures).isEmpty();
+                program.kill();
+                program = device.open(false);
+                assertThat(counter(program).value()).as("after %d ms", millis).isEqualTo(edits);
+            }
+        }
+        program.link.restore();
+        assertThat(atService(SharedCounter.TYPE).value()).isEqualTo(edits);
+    }
+
+    @Test
     void aTreeIsEditedOverSeveralOpenings() {
         MarkedEdit.initialize(first.container());
         rig.service.advance(1_000);

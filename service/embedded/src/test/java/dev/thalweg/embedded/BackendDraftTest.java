@@ -102,6 +102,7 @@ class BackendDraftTest {
             assertThat(draft.<Boolean>read(map -> map.has("late"))).isTrue();
             get(backend.unlock("locked"));
             assertThat(keys("locked")).isEmpty();
+            draft.edit(map -> map.set("late", JsonValue.of("corrected")));
             get(draft.mergeIfUnchanged());
             assertThat(keys("locked")).containsExactly("late");
         }

@@ -48,6 +48,8 @@ public class DeviceStore {
     public final Ids ids;
     /** The open documents. */
     public final List<Open> open;
+    /** Whether the program is about to end, and cannot wait for the journal. See {@link #writeAhead}. */
+    public boolean ending;
 
     private final Set<String> claimed = new HashSet<>();
     private @Nullable Failure failure;
@@ -65,6 +67,9 @@ public class DeviceStore {
 
         /** Stops using the store, and closes the document with {@link DeviceStore#CLEARED}. */
         void cleared();
+
+        /** Called when the program is {@linkplain DeviceStore#ending about to end}. */
+        default void ending() {}
     }
 
     /**
@@ -112,6 +117,14 @@ public class DeviceStore {
         result.accept(claimed.add(stream) ? () -> claimed.remove(stream) : null);
     }
 
+    /**
+     * Starts an append that takes effect even if the program ends now: at the latest before another client claims the stream.
+     * Stores that can be {@link #ending} override it.
+     *
+     * @param expected the version of the stream. If it has another one by then, nothing is appended
+     */
+    public void writeAhead(String stream, int expected, List<byte[]> records) {}
+
     /** Makes the other clients that have a document open read its new records. */
     public void written(Open writer) {
         for (Open other : List.copyOf(open)) {
@@ -133,26 +146,36 @@ public class DeviceStore {
      * @param outcome fails with 409 and the name of a document that has unsent edits
      */
     public final void requireSent(Outcome<Boolean> outcome) {
-        Outcome<Boolean> closedAreSent = Outcome.then(outcome, done -> {
-            for (Open document : open) {
-                if (document.isDirty()) {
-                    outcome.failed(unsent(document.key()));
-                    return;
-                }
+        listUnsent(Outcome.then(outcome, unsent -> {
+            if (unsent.isEmpty()) {
+                outcome.succeeded(true);
+            } else {
+                outcome.failed(unsent(unsent.get(0)));
             }
-            outcome.succeeded(true);
-        });
-        whenIdle(() -> journal.streams("",
-                Outcome.then(outcome, streams -> inTurn(streams, this::requireSent, closedAreSent))));
+        }));
     }
 
-    private void requireSent(String stream, Outcome<Boolean> outcome) {
+    /** Lists the streams with work that the service may lack, and then the keys of the open documents with such work. */
+    public final void listUnsent(Outcome<List<String>> outcome) {
+        List<String> unsent = new ArrayList<>();
+        Outcome<Boolean> read = Outcome.then(outcome, done -> {
+            for (Open document : open) {
+                if (document.isDirty()) {
+                    unsent.add(document.key());
+                }
+            }
+            outcome.succeeded(unsent);
+        });
+        whenIdle(() -> journal.streams("", Outcome.then(outcome,
+                streams -> inTurn(streams, (stream, next) -> addIfUnsent(stream, unsent, next), read))));
+    }
+
+    private void addIfUnsent(String stream, List<String> found, Outcome<Boolean> outcome) {
         Consumer<Boolean> answer = unsent -> {
             if (unsent) {
-                outcome.failed(unsent(stream));
-            } else {
-                outcome.succeeded(true);
+                found.add(stream);
             }
+            outcome.succeeded(true);
         };
         if (stream.startsWith(LOG)) {
             DocumentLog log = new DocumentLog(journal, stream, ids, damage -> {});
