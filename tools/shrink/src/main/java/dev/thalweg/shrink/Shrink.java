@@ -126,8 +126,8 @@ final class Shrink {
         options.setInlineVariables(Reach.ALL);
         options.setComputeFunctionSideEffects(true);
         options.setOptimizeCalls(true);
-        // Node.js prints the complete source line when an error is thrown.
-        options.setLineLengthThreshold(500);
+        // Node.js prints the complete source line when an error is thrown, but each line break costs two bytes with gzip.
+        options.setLineLengthThreshold(1_500);
         options.setSourceMapOutputPath("map");
         options.setSourceMapFormat(SourceMap.Format.V3);
         options.setResolveSourceMapAnnotations(true);
