@@ -8,11 +8,12 @@ import {
     type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
+import { returnedWorkStore } from "../stores/returned.js";
 import type { LocalFirst } from "../stores/status.js";
 import { selectionStore, type Equal, type Select } from "../stores/values.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
-import type { Container, ContainerSchema, Handle, JsonValue, Structure, ThalwegClient } from "../thalweg.js";
+import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
 import { injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
 
 export type { BlobUrl, DocumentOptions, MaybeSignal, OpenText, OtherValue, Status, ValueSource };
@@ -91,6 +92,12 @@ export function injectTree<T extends SharedTree | undefined, S>(
 /** Returns the status of a container, or of the result of `openText`, `openTables` or `openList`. */
 export function injectStatus<D extends Container | LocalFirst | undefined>(document: MaybeSignal<D>): Signal<Status | Missing<D>> {
     return injectStore(document, statusStore);
+}
+
+/** Returns the work that was rejected or whose place was deleted, until it is dismissed. It is empty without a container. */
+export function injectReturnedWork<S extends ContainerSchema>(container: MaybeSignal<Container<S> | undefined>): Signal<readonly ReturnedWork<S>[]> {
+    const work = injectStore(container, returnedWorkStore<S>);
+    return computed(() => work() ?? []);
 }
 
 /**

@@ -7,5 +7,5 @@ export { ClientSuspense, ThalwegProvider, useClient, useDocument, useText } from
 export { useField, useForm, useInput } from "./forms.js";
 export { useBlobUrl, useStructure } from "./handles.js";
 export { usePresence } from "./presence.js";
-export { useStatus } from "./status.js";
+export { useReturnedWork, useStatus } from "./status.js";
 export { useTree, useValue } from "./values.js";

@@ -1,6 +1,7 @@
 import { useMemo } from "react";
+import { returnedWorkStore } from "../stores/returned.js";
 import { linkAndContents, statusStore, type LocalFirst, type Status } from "../stores/status.js";
-import type { Container } from "../thalweg.js";
+import type { Container, ContainerSchema, ReturnedWork } from "../thalweg.js";
 import { useStore } from "./values.js";
 
 /**
@@ -10,4 +11,9 @@ import { useStore } from "./values.js";
  */
 export function useStatus(document: Container | LocalFirst): Status {
     return useStore(useMemo(() => statusStore(document), linkAndContents(document)));
+}
+
+/** Returns the work that was rejected or whose place was deleted, until it is dismissed. See `affectedBy` of `thalweg/stores`. */
+export function useReturnedWork<S extends ContainerSchema>(container: Container<S>): readonly ReturnedWork<S>[] {
+    return useStore(useMemo(() => returnedWorkStore(container), [container]));
 }

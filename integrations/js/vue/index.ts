@@ -7,11 +7,12 @@ import {
     type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
+import { returnedWorkStore } from "../stores/returned.js";
 import type { LocalFirst } from "../stores/status.js";
 import { selectionStore, type Equal, type Select } from "../stores/values.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
-import type { Container, ContainerSchema, Handle, JsonValue, Structure, ThalwegClient } from "../thalweg.js";
+import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
 import { useStore, useSubscription, type Missing } from "./store.js";
 
 export { useField, type FieldModel } from "./field.js";
@@ -89,6 +90,12 @@ export function useTree<T extends SharedTree | undefined, S>(
 /** Returns the status of a container, or of the result of `openText`, `openTables` or `openList`. */
 export function useStatus<D extends Container | LocalFirst | undefined>(document: MaybeRefOrGetter<D>): ComputedRef<Status | Missing<D>> {
     return useStore(document, statusStore);
+}
+
+/** Returns the work that was rejected or whose place was deleted, until it is dismissed. It is empty without a container. */
+export function useReturnedWork<S extends ContainerSchema>(container: MaybeRefOrGetter<Container<S> | undefined>): ComputedRef<readonly ReturnedWork<S>[]> {
+    const work = useStore(container, returnedWorkStore<S>);
+    return computed(() => work.value ?? []);
 }
 
 /**

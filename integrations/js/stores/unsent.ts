@@ -1,0 +1,171 @@
+// Lists and sends the work in a store of a browser. docs/specifications/storage.md has the names that are read here.
+
+import type { openText, TextOptions } from "../thalweg-local.js";
+import type { ClientOptions, ThalwegClient } from "../thalweg.js";
+
+/** A document whose store has work that the service lacks. */
+export interface UnsentDocument {
+    /** `doc` for a service document; otherwise `text`, `tables`, `list`, `signed-text` or `signed-tables`. */
+    readonly kind: string;
+    readonly tenant: string;
+    /** The id of a service document, or the name of a local-first one. */
+    readonly id: string;
+    /** Whether it has returned work or unfinished values of a form, which the user sees when the document is opened. */
+    readonly returned: boolean;
+    /** Why {@link sendUnsent} could not send it, if there was an error. */
+    readonly error?: unknown;
+}
+
+export interface UnsentOptions {
+    /** By default, the store of the client. */
+    readonly store?: string | undefined;
+}
+
+type Internals = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>];
+
+const PATIENCE_MILLIS = 30_000;
+const CONCURRENT_DOCUMENTS = 4;
+const OPENERS = { text: "openText", tables: "openTables", list: "openList" } as const;
+
+const keyOf = ({ kind, tenant, id }: UnsentDocument) => JSON.stringify([kind, tenant, id]);
+
+function storageKeys(prefix: string): string[] {
+    try {
+        return Object.keys(localStorage).filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+    } catch {
+        // Workers have no local storage.
+        return [];
+    }
+}
+
+/** Returns the document of a stream, or of a key in the local storage. */
+function documentOf(name: string, returned: boolean): UnsentDocument {
+    const [kind = "", tenant = "", id = ""] = name.replace(/^(stored\/\w+|typed)\//, "").split("/").map(decodeURIComponent);
+    return {
+        kind: kind === "returned" ? "doc" : kind,
+        tenant,
+        id,
+        returned: returned || kind === "returned" || /^(stored\/unsent|typed)\//.test(name),
+    };
+}
+
+class UnsentWork {
+    readonly #client: ThalwegClient;
+    readonly #options: ClientOptions & { readonly store: string };
+    readonly #tenant: string;
+    readonly #listStreams: Internals[2];
+
+    constructor(client: ThalwegClient, given: string | undefined) {
+        const internals = Reflect.get(client, Symbol.for("thalweg.stores")) as (() => Internals) | undefined;
+        if (!internals || typeof indexedDB === "undefined") {
+            throw new TypeError("only the stores of browsers can be listed, with a client of a service");
+        }
+        const [options, tenant, listStreams] = internals();
+        const store = given ?? options.store;
+        if (typeof store !== "string") {
+            throw new TypeError(`store must be a string unless the client has one, was ${String(store)}`);
+        }
+        this.#client = client;
+        this.#options = { ...options, store };
+        this.#tenant = tenant;
+        this.#listStreams = listStreams;
+    }
+
+    /** Returns the documents by key, each with the streams that have its work. */
+    async list(): Promise<Map<string, { document: UnsentDocument; names: string[] }>> {
+        const { store } = this.#options;
+        const own = `text/${encodeURIComponent(this.#tenant)}/`;
+        // The earliest format of texts has the streams text/NAME/REPLICA, whereas the key of an open text has its tenant.
+        const streams = (await this.#listStreams(store)).split("\n").filter(Boolean)
+            .map((name) => (name.startsWith("text/") && !name.startsWith(own) ? own + name.slice("text/".length) : name));
+        // Listing has moved the last edits of service documents to their streams.
+        const keys = storageKeys(`thalweg/${store.length}/${store}/`).filter((key) => !key.startsWith("stored/"));
+        const all = new Map<string, { document: UnsentDocument; names: string[] }>();
+        for (const name of [...streams, ...keys]) {
+            const key = keyOf(documentOf(name, false));
+            const known = all.get(key);
+            all.set(key, { document: documentOf(name, known?.document.returned ?? false), names: [...known?.names ?? [], name] });
+        }
+        return all;
+    }
+
+    async send({ kind, tenant, id }: UnsentDocument, signal: AbortSignal): Promise<void> {
+        if (tenant !== this.#tenant) {
+            throw new Error(`the document ${id} belongs to the tenant ${tenant}, but the client to ${this.#tenant}`);
+        }
+        if (kind === "doc") {
+            return this.#sendDocument(id, signal);
+        }
+        if (!Object.hasOwn(OPENERS, kind)) {
+            throw new Error(`the document ${id} of the kind ${kind} can only be sent by opening it with its key`);
+        }
+        const open = (await import("../thalweg-local.js"))[OPENERS[kind as keyof typeof OPENERS]] as typeof openText;
+        const { session } = await open(id, { ...this.#options, signal } as TextOptions);
+        await session.synced({ signal }).finally(() => session.close());
+    }
+
+    async #sendDocument(id: string, signal: AbortSignal): Promise<void> {
+        const container = await this.#client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, signal });
+        try {
+            // With a listener, the store keeps all rejected work until the user has seen it.
+            container.watchReturnedWork(() => {});
+            let rejections = 0;
+            container.onRejectedEdit(() => rejections++);
+            for (let before = -1; before < rejections;) {
+                before = rejections;
+                await container.synced({ signal }).catch((error: unknown) => (rejections > before ? undefined : Promise.reject(error)));
+            }
+        } finally {
+            // Closing would wait for edits that cannot be sent now.
+            container.disconnect();
+            await container.close();
+        }
+    }
+}
+
+/**
+ * Lists the documents of a browser's store that have unsent edits or returned work, without opening them and without a network.
+ * These are the documents because of which `clearStore` fails.
+ */
+export async function unsentDocuments(client: ThalwegClient, options: UnsentOptions = {}): Promise<UnsentDocument[]> {
+    return [...(await new UnsentWork(client, options.store).list()).values()].map(({ document }) => document);
+}
+
+/**
+ * Sends the unsent edits of all documents in a browser's store. Nothing is deleted: what the service rejects becomes returned
+ * work. A document that is open sends its own edits, and signed documents need to be opened.
+ *
+ * @param client from the module, `thalweg` or `thalweg/full`, with which the documents were edited
+ * @param options `signal` ends the attempt, by default after 30 seconds, and the promise then resolves
+ * @returns the documents that {@link unsentDocuments} still lists. If there are none, `clearStore` loses nothing
+ */
+export async function sendUnsent(
+    client: ThalwegClient, options: UnsentOptions & { readonly signal?: AbortSignal | undefined } = {},
+): Promise<UnsentDocument[]> {
+    const work = new UnsentWork(client, options.store);
+    const signal = options.signal ?? AbortSignal.timeout(PATIENCE_MILLIS);
+    const errors = new Map<string, unknown>();
+    // One opening may leave the streams of other tabs, so a document is opened again while it gets fewer of them.
+    const streams = new Map<string, number>();
+    for (;;) {
+        const all = [...await work.list()];
+        const due = all.filter(([key, { names }]) => names.length < (streams.get(key) ?? Infinity));
+        if (due.length === 0 || signal.aborted) {
+            return all.map(([key, { document }]) => (errors.has(key) ? { ...document, error: errors.get(key) } : document));
+        }
+        await Promise.all(Array.from({ length: CONCURRENT_DOCUMENTS }, async () => {
+            for (let next; !signal.aborted && (next = due.shift());) {
+                const [key, { document, names }] = next;
+                const first = !errors.has(key);
+                streams.set(key, names.length);
+                await work.send(document, signal).then(() => errors.delete(key), (error: unknown) => {
+                    errors.set(key, error);
+                    // The document was loaded again, and the next opening continues there.
+                    if (first && (error as { status?: number }).status === 410) {
+                        streams.delete(key);
+                    }
+                });
+            }
+        }));
+    }
+}
