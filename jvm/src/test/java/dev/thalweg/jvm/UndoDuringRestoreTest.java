@@ -365,7 +365,7 @@ class UndoDuringRestoreTest {
         edit(paul, recipe -> recipe.delete("two "));
         if (between) {
             noor.connect();
-            settle();
+            assertThat(read(Recipe::steps)).isEqualTo(TEXT.replace("two ", ""));
         }
         paul.undo();
         settle();

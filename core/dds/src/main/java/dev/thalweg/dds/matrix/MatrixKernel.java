@@ -220,6 +220,7 @@ final class MatrixKernel
             operation.stamps
                     .forEach(stamp -> axis.sequence.acknowledge(stamp, clientId, seen, context.sequenceNumber()));
         } else if (axis != null) {
+            axis.sequence.copies.restoring = matrix != null && ChannelDriver.restores(matrix).by(clientId) != null;
             for (SequenceEdit edit : operation.edits) {
                 axis.count(edit);
                 Tracked tracked = null;

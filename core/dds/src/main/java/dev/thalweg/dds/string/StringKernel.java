@@ -208,6 +208,7 @@ final class StringKernel
         if (string != null) {
             Restores restores = ChannelDriver.restores(string);
             Restore restore = restores.by(clientId);
+            sequence.copies.restoring = restore != null;
             if (restore != null) {
                 string.restoring(restore, operation);
             }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * the sequenced ones in their order, and then the pending ones. They have the same length, and are split together.
  */
 public final class Copies {
+    /** Whether the edits of another client that are applied next belong to a restore. */
+    public boolean restoring;
     /** Whether a chain has changed since the last {@link Reconciliation}. */
     boolean changed;
     private final Sequence sequence;
@@ -186,8 +188,8 @@ public final class Copies {
 
     /** Called before the first removal of a run is applied, if that is one of another client. */
     void removing(Run run) {
-        // Of concurrent removals, only the first can be undone.
-        for (Run copy = run.removals == null ? null : run.copy; copy != null; copy = copy.copy) {
+        // Of concurrent removals, only the first can be undone. What a user removes after its return stays removed.
+        for (Run copy = run.removals == null && restoring ? null : run.copy; copy != null; copy = copy.copy) {
             copy.superseded = true;
             changed = true;
         }
