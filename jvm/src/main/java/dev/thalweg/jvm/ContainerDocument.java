@@ -392,6 +392,12 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
         return container.dirty() || (stored != null && stored.refusedBlob() != null);
     }
 
+    /* The next client adds a missing part, too. */
+    @Override
+    boolean hasEditsToSend() {
+        return hasPendingEdits() && (!container.dirty() || !container.unsentEdits().isEmpty());
+    }
+
     @Override
     boolean rejectsEdits() {
         return container.readOnly();

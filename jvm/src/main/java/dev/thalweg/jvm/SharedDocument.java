@@ -542,6 +542,11 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     abstract boolean hasPendingEdits();
 
+    /** Returns whether closing should wait for the service. */
+    boolean hasEditsToSend() {
+        return hasPendingEdits();
+    }
+
     abstract boolean hasStore();
 
     abstract boolean rejectsEdits();
@@ -570,7 +575,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
             }
         };
         Subscription timeout = platform().platform().timers().schedule((double) closeTime.toMillis(), () -> {
-            if (!ended() && !hasStore() && hasPendingEdits()) {
+            if (!ended() && !hasStore() && hasEditsToSend()) {
                 System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, "The last edits of "
                         + name() + " may be lost: it was closed, and the service did not acknowledge them within "
                         + closeTime.toMillis() + " ms");
@@ -582,7 +587,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
             once.run();
         };
         whenStored(() -> {
-            if (ended() || disconnected || !hasPendingEdits()) {
+            if (ended() || disconnected || !hasEditsToSend()) {
                 finished.run();
             } else {
                 var unused = this.<@Nullable Void>future(this::whenDecided)

@@ -19,6 +19,7 @@ import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
@@ -124,6 +125,29 @@ class EmbeddedServiceTest {
             log.setFilter(null);
         }
         assertThat(warnings).singleElement().asString().contains("document notes may be lost", "20 ms");
+    }
+
+    @Test
+    void closingDoesNotWaitForAPartThatTheServiceDefers() throws Exception {
+        DocumentType<SharedMap> first = DocumentType.of(parts -> parts.object("fields", SharedMap.TYPE)).addMissing()
+                .release(1);
+        DocumentType<SharedMap> next = DocumentType.of(parts -> {
+            parts.object("notes", SharedMap.TYPE);
+            return parts.object("fields", SharedMap.TYPE);
+        }).addMissing().release(2);
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(SharedDocument.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try (EmbeddedService service = builder().inMemory()
+                .rule(EditRule.of(first, id -> true, edit -> edit.reject("Unknown part")).acceptUpgrades()).start()) {
+            get(service.client("Grace").open("request", first)).close();
+            try (SharedDocument<SharedMap> request = get(service.client("Ada").openExisting("request", next))) {
+                assertThat(request.isDirty()).isTrue();
+            }
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warnings).isEmpty();
     }
 
     @Test
