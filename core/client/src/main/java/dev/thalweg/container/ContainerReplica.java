@@ -159,6 +159,12 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     }
 
     @Override
+    public boolean hasFurtherStructures() {
+        // The root directory is no part.
+        return container.stores.channels().size() > container.initial.present().size() + 1;
+    }
+
+    @Override
     public void observe(Observer observer) {
         observers.add(observer);
     }

@@ -10,6 +10,8 @@ import dev.thalweg.loopback.LoopbackLink;
 import dev.thalweg.protocol.Scopes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The in-memory service knows the last places of data structures also after a client has written a summary. */
 class LastPlacesTest {
@@ -41,6 +43,33 @@ class LastPlacesTest {
         rig.service.advance(1_000);
         assertThat(gardener.rejected).singleElement().satisfies(edit -> assertThat(edit.reason()).contains("fees"));
         assertThat(chair.object("plots", SharedMap.TYPE).get("north")).isEqualTo(handle);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstLimitedTokenCanPutBackWhatWasRemovedBeforeItCame(boolean fromTheStart) {
+        Rig.Peer chair = fromTheStart ? rig.detached() : rig.create();
+        SharedMap plots = chair.container.object("plots", SharedMap.TYPE);
+        SharedMap fees = chair.container.object("fees", SharedMap.TYPE);
+        JsonValue plot = chair.container.handle(chair.container.create(SharedMap.TYPE)).toJson();
+        JsonValue fee = chair.container.handle(chair.container.create(SharedMap.TYPE)).toJson();
+        plots.set("north", plot);
+        fees.set("north", fee);
+        if (fromTheStart) {
+            rig.attach(chair);
+        }
+        rig.service.advance(1_000);
+        plots.delete("north");
+        fees.delete("north");
+        rig.service.advance(1_000);
+
+        Rig.Peer gardener = limited();
+        gardener.container.object("plots", SharedMap.TYPE).set("north", plot);
+        rig.service.advance(1_000);
+        gardener.container.object("plots", SharedMap.TYPE).set("south", fee);
+        rig.service.advance(1_000);
+        assertThat(plots.keys()).containsExactly("north");
+        assertThat(gardener.rejected).singleElement().satisfies(edit -> assertThat(edit.reason()).contains("fees"));
     }
 
     private Rig.Peer limited() {

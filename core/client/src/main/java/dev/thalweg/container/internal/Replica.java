@@ -237,6 +237,9 @@ public interface Replica {
     /** Adds an observer for the rest of the replica's life. */
     void observe(Observer observer);
 
+    /** Returns whether the document has data structures other than its parts. */
+    boolean hasFurtherStructures();
+
     /** Returns the one object of a class that lives as long as this replica, such as an index. The first call creates it. */
     <T> T companion(Class<T> type, Function<Replica, T> create);
 

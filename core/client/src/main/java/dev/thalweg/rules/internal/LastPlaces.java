@@ -26,16 +26,17 @@ import org.jspecify.annotations.Nullable;
 /*
  * The ChangeRecorder learns these places from the messages. So it must start at a point that only the document
  * determines, and pass its knowledge on through summaries. It starts with the summary if the document has rules, and
- * otherwise when the first client with a limited token joins. Other documents do not pay for it.
+ * otherwise when it gets a structure that is no part, or when the first client with a limited token joins. Other documents
+ * do not pay for it.
  */
 public final class LastPlaces {
     private final Replica replica;
-    private final boolean ruled;
+    /* Whether the next replica could not tell from the document that it must start with the summary. */
+    private boolean limited;
     private @Nullable ChangeRecorder recorder;
 
-    private LastPlaces(Replica replica, boolean ruled) {
+    private LastPlaces(Replica replica) {
         this.replica = replica;
-        this.ruled = ruled;
     }
 
     /**
@@ -44,15 +45,18 @@ public final class LastPlaces {
      * @param ruled whether the document has rules
      */
     public static void follow(Replica replica, boolean ruled) {
-        LastPlaces places = new LastPlaces(replica, ruled);
+        LastPlaces places = new LastPlaces(replica);
         JsonObject stored = replica.keepPlaces(places::write);
-        if (ruled || stored != null || replica.container().quorum().members().values().stream()
-                .anyMatch(member -> isLimited(member.client()))) {
+        places.limited = !ruled && (stored != null || replica.container().quorum().members().values().stream()
+                .anyMatch(member -> isLimited(member.client())));
+        if (ruled || places.limited || replica.hasFurtherStructures()) {
             places.read(stored == null ? JsonObject.EMPTY : stored);
             return;
         }
         Subscription unused = replica.container().subscribe(event -> {
-            if (event instanceof ContainerEvent.QuorumChanged member && isLimited(member.client())) {
+            places.limited |= event instanceof ContainerEvent.QuorumChanged member && isLimited(member.client());
+            if (places.limited || event instanceof ContainerEvent.DataStoreAttached
+                    || event instanceof ContainerEvent.ChannelAttached) {
                 places.recorder = ChangeRecorder.of(replica);
             }
         });
@@ -87,7 +91,7 @@ public final class LastPlaces {
         }
     }
 
-    /* Without rules, even an empty object tells the next replica to start with the summary. */
+    /* After a limited token, even an empty object tells the next replica to start with the summary. */
     private @Nullable JsonObject write() {
         if (recorder == null) {
             return null;
@@ -108,7 +112,7 @@ public final class LastPlaces {
                 }
             });
         });
-        return ruled && added.isEmpty() && former.isEmpty() ? null
+        return !limited && added.isEmpty() && former.isEmpty() ? null
                 : JsonObject.of("new", JsonArray.ofStrings(added), "former", new JsonArray(former));
     }
 }
