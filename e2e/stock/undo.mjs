@@ -1,6 +1,6 @@
 // Fluid's client and a released one edit a text and a matrix in which the current client removes and undoes.
 // Prints the name of each case.
-// usage: node undo.mjs MODULE RELEASED_MODULE PORT
+// usage: node undo.mjs MODULE RELEASED_MODULE PORT FOLDER
 import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
@@ -11,12 +11,12 @@ import { SharedString } from "@fluidframework/sequence/legacy";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import { WebSocket as webSocket } from "ws";
 
-const [current, earlier, port] = process.argv.slice(2);
+const [current, earlier, port, folder] = process.argv.slice(2);
 const id = `undo-${crypto.randomUUID()}`;
 
-async function open(module, user) {
+async function open(module, user, store) {
   const thalweg = await import(pathToFileURL(resolve(module)));
-  const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket,
+  const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket, store,
     tokenProvider: new thalweg.InsecureTokenProvider("12345", user) });
   const container = await client.open(id, { initialObjects: { text: thalweg.SharedString, table: thalweg.SharedMatrix } }, {
     initialize({ text, table }) {
@@ -84,4 +84,27 @@ released.table.setCell(0, 1, 5);
 ada.container.connect();
 await allShow("We ship in 30 long days.", "rope 5");
 console.log("restored");
+
+const before = await open(earlier, "Cy", folder);
+before.text.removeText(0, 3);
+before.table.removeRows(0, 1);
+await before.container.synced();
+before.container.disconnect();
+assert.ok(before.container.undo());
+await before.container.stored();
+await before.container.close();
+await allShow("ship in 30 long days.");
+ada.text.insertText(20, " or less");
+await ada.container.synced();
+await open(current, "Cy", folder);
+await allShow("We ship in 30 long days or less.", "rope 5");
+console.log("stored");
+
+ada.container.disconnect();
+ada.text.insertText(3, "do ");
+fluid.text.removeText(0, 8);
+for (let i = 0; i < 1000 && released.text.getText().startsWith("We"); i++) await sleep(20);
+ada.container.connect();
+await allShow("do in 30 long days or less.", "rope 5");
+console.log("resubmitted");
 process.exit(0);

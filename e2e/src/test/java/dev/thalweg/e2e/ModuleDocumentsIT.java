@@ -100,8 +100,8 @@ class ModuleDocumentsIT {
         NpmProject.install("e2e/stock");
         String port = String.valueOf(URI.create(browser.server().address("")).getPort());
         assertThat(ProcessCommand.of("node", "e2e/stock/undo.mjs", "web/target/module/thalweg-full.js",
-                ReleasedClient.unpack(folder).toString(), port).folder(ROOT).run().lines())
-                .containsExactly("cancelled", "named", "restored");
+                ReleasedClient.unpack(folder).toString(), port, folder.resolve("store").toString()).folder(ROOT).run()
+                .lines()).containsExactly("cancelled", "named", "restored", "stored", "resubmitted");
     }
 
     @Test

@@ -206,7 +206,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             return;
         }
         note(checks.before(operation));
-        copies.applied(operation);
+        copies.applied(operation, context);
         for (Observer observer : observers) {
             observer.before(operation);
         }

@@ -3,32 +3,32 @@ package dev.thalweg.container;
 import dev.thalweg.container.internal.Replica.Operation;
 import dev.thalweg.container.internal.Replica.Problem;
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operations of undos and restores that may bring back what is back already, because their author has not seen
- * the undo or restore of another client. The author can tell when it has caught up.
+ * the undo or restore of another client, or that may miss an edit of the original. The author can tell when it has
+ * caught up.
  */
 final class RecentCopies {
     private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Nacks.OUTDATED);
 
-    /** The latest operation of a kind on a data structure, and the sequence number of the latest of any other client. */
-    private record Latest(String clientId, int sequenceNumber, int byOthers) {}
+    private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack) {}
 
     private final Container container;
     private final int loadedAt;
-    /* Both by path. */
-    private final Map<String, Latest> copies = new HashMap<>();
-    private final Map<String, Latest> edits = new HashMap<>();
+    /* Those after the minimum sequence number, oldest first. */
+    private final ArrayDeque<Edit> edits = new ArrayDeque<>();
 
     RecentCopies(Container container, int loadedAt) {
         this.container = container;
@@ -36,23 +36,16 @@ final class RecentCopies {
     }
 
     /** Called for each operation that is applied. */
-    void applied(Operation operation) {
-        String path = operation.path();
-        if (path != null) {
-            note(edits, path, operation);
-            if (bringsBack(operation, names(operation.edit()))) {
-                note(copies, path, operation);
-            }
+    void applied(Operation operation, OperationContext context) {
+        while (!edits.isEmpty() && edits.getFirst().sequenceNumber <= context.minimumSequenceNumber()) {
+            edits.removeFirst();
         }
-    }
-
-    private static void note(Map<String, Latest> latest, String path, Operation operation) {
-        latest.put(path, new Latest(operation.clientId(), operation.sequenceNumber(),
-                byOthers(latest.get(path), operation.clientId())));
-    }
-
-    private static int byOthers(@Nullable Latest latest, String clientId) {
-        return latest == null ? 0 : latest.clientId.equals(clientId) ? latest.byOthers : latest.sequenceNumber;
+        String path = operation.path();
+        Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
+                context.referenceSequenceNumber(), bringsBack(operation, names(operation.edit())));
+        if (edit != null && !edit.equals(edits.peekLast())) {
+            edits.add(edit);
+        }
     }
 
     /** Returns why an operation must be rebased before it is stored, or null. */
@@ -62,13 +55,27 @@ final class RecentCopies {
         if (!bringsBack(operation, names)) {
             return null;
         }
-        // Another client may have removed the same units before a removal that its author had not seen sequenced.
-        boolean early = names.stream().anyMatch(name -> name.removal() < 0);
-        int latest = byOthers((early ? edits : copies).get(operation.path()), operation.clientId());
+        // Whoever has not seen a removal may have edited or removed the same units.
+        int removal = 0;
+        for (Original name : names) {
+            if (Original.member(name).equals(Original.MEMBER)) {
+                removal = Math.max(removal, name.removal() < 0 ? Integer.MAX_VALUE : name.removal());
+            }
+        }
+        String path = operation.path();
+        for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
+            Edit edit = older.next();
+            if (edit.sequenceNumber <= reference) {
+                break;
+            }
+            if ((edit.bringsBack || edit.reference < removal) && edit.path.equals(path)
+                    && !edit.clientId.equals(operation.clientId())) {
+                return OUTDATED;
+            }
+        }
         // A summary does not tell which edits were undos.
-        boolean unknown = reference < loadedAt
-                && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null);
-        return latest > reference || unknown ? OUTDATED : null;
+        return reference < loadedAt && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null)
+                ? OUTDATED : null;
     }
 
     /* Only clients that can rebase their undos mark them. */
@@ -80,7 +87,7 @@ final class RecentCopies {
     }
 
     private static List<Original> names(@Nullable JsonObject edit) {
-        if (edit == null || !edit.has("ops") && !edit.has(Original.MEMBER)) {
+        if (edit == null || !edit.has("ops") && !edit.has(Original.MEMBER) && !edit.has(Original.PRECEDES)) {
             return List.of();
         }
         List<Original> names = new ArrayList<>();

@@ -124,6 +124,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 withdrawn(null);
             }
         });
+        container.flush();
         return unstoredWithdrawals == 0 && blobs.prepare();
     }
 

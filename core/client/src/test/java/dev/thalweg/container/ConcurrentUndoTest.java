@@ -17,13 +17,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two users remove the same letters, as text and as rows. Only the first removal can be undone, whenever that happens. */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 class ConcurrentUndoTest {
-    private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new));
+    private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new)).checked();
     private final Device device = new Device(rig, MarkedEdit.SCHEMA);
     private final Program program = device.open(true);
     private final Container first = rig.join().container;
@@ -132,6 +133,138 @@ class ConcurrentUndoTest {
         reconnect();
 
         assertSettlesAs("abyCde");
+    }
+
+    private static void type(Container container, int position, String letters) {
+        for (int i = 0; i < letters.length(); i++) {
+            get(container, SharedString.TYPE).insertText(position + i, letters.substring(i, i + 1));
+            container.flush();
+        }
+    }
+
+    private void assertTextSettlesAs(String text) {
+        rig.service.advance(20_000);
+        assertThat(List.of(first, second)).extracting(each -> get(each, SharedString.TYPE).getText()).containsOnly(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at once", "forwards", "backwards"})
+    void textThatIsResubmittedIntoARemovedRangeReturnsToItsPlace(String how) {
+        type(second, 4, "Z");
+        type(second, 3, "XY");
+        type(second, 1, "W");
+        int steps = how.equals("at once") ? 1 : 3;
+        for (int i = 0; i < steps; i++) {
+            int start = how.equals("backwards") ? 3 - i : 1;
+            remove(first, start, start + 3 / steps);
+            first.flush();
+        }
+        reconnect();
+        assertTextSettlesAs("aWXYZe");
+        type(second, 4, "!");
+        assertTextSettlesAs("aWXY!Ze");
+        for (int i = 0; i < steps; i++) {
+            firstUndo.undoOperation();
+        }
+        assertTextSettlesAs("aWbcXY!dZe");
+    }
+
+    @Test
+    void aPendingUndoMakesRoomForResubmittedText() {
+        second.connect();
+        rig.service.settle();
+        first.disconnect();
+        type(first, 2, "XY");
+        remove(second, 1, 4);
+        rig.service.settle();
+        second.disconnect();
+        secondUndo.undoOperation();
+        type(second, 3, "Z");
+        first.connect();
+        reconnect();
+        assertTextSettlesAs("abXYcZde");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16})
+    void resubmittedTextAndAnUndoCross(int steps) {
+        type(second, 2, "XY");
+        remove(first, 1, 4);
+        rig.service.settle();
+        second.connect();
+        for (int i = 0; i < steps; i++) {
+            rig.service.step();
+        }
+        firstUndo.undoOperation();
+        first.flush();
+        assertTextSettlesAs("abXYcde");
+    }
+
+    @Test
+    void editsThatAreStoredJustBeforeARemovalReachItsUndo() {
+        second.connect();
+        rig.service.settle();
+        writeBetween(first, 2, "x");
+        replace(first, 3, "C");
+        first.flush();
+        remove(second, 1, 4);
+        secondUndo.undoOperation();
+        second.flush();
+        assertSettlesAs("abxCde");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 8, 12, 200})
+    void aCrashWhileARemovalAndItsUndoCancelOutDoublesNothing(int millis) {
+        remove(second, 1, 4);
+        second.flush();
+        secondUndo.undoOperation();
+        writeBetween(second, 2, "y");
+        program.store();
+        writeBetween(first, 3, "x");
+        rig.service.settle();
+        second.connect();
+        for (int i = 0; i < millis; i++) {
+            rig.service.advance(1);
+        }
+        rig.service.settle();
+        program.kill();
+        second = device.open(true).container();
+
+        assertSettlesAs("abycxde");
+    }
+
+    @Test
+    void theServiceDefersOnlyInsertionsWithAName() {
+        remove(first, 1, 3);
+        rig.service.settle();
+        int removal = first.sequenceNumber();
+        List<ContainerEvent> events = new ArrayList<>();
+        second.subscribe(events::add);
+        second.connect();
+        type(second, 0, "<");
+        rig.service.settle();
+        firstUndo.undoOperation();
+        first.flush();
+        // Like the undo of an earlier release, this has no name.
+        type(second, 2, "bc");
+        assertTextSettlesAs("<abcbcde");
+        assertThat(rig.operations()).filteredOn(message -> message.sequenceNumber() > removal)
+                .anyMatch(message -> String.valueOf(message.contents()).contains("revives"));
+        assertThat(events).noneMatch(ContainerEvent.Nacked.class::isInstance);
+
+        remove(second, 0, 1);
+        rig.service.settle();
+        firstUndo.redoOperation();
+        rig.service.settle();
+        firstUndo.undoOperation();
+        first.flush();
+        secondUndo.undoOperation();
+        second.flush();
+        rig.service.advance(20_000);
+        assertThat(events).anyMatch(
+                event -> event instanceof ContainerEvent.Nacked nacked && nacked.nack().message().equals(Nacks.OUTDATED));
+        assertThat(second.dirty()).isFalse();
     }
 
     @Test

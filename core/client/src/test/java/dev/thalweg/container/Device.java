@@ -100,7 +100,7 @@ final class Device {
 
     /** A process or a tab. */
     final class Program implements Timers, Journal {
-        final LoopbackLink link = rig.service.link();
+        final LoopbackLink link = rig.link();
         final RecordedOutcome<StoredContainer> opened = new RecordedOutcome<>();
         final List<Failure> failures = new ArrayList<>();
         final List<Replacement> replacements = new ArrayList<>();

@@ -10,6 +10,7 @@ import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.RawJson;
@@ -27,6 +28,7 @@ import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.storage.SummaryNode;
@@ -50,6 +52,7 @@ final class Rig {
     /** Stands between each client and the service. */
     UnaryOperator<ServiceFactory> front = link -> link;
     private ContainerSchema schema = SCHEMA;
+    private boolean checked;
 
     Rig() {
         this(LoopbackOptions.DEFAULT);
@@ -70,9 +73,20 @@ final class Rig {
         this.types = ChannelTypes.of(types);
     }
 
+    /** Makes the service check the batches of later clients, as the real one does. */
+    Rig checked() {
+        checked = true;
+        return this;
+    }
+
+    LoopbackLink link() {
+        return checked ? service.link(JsonObject.of("id", JsonValue.of("keeper")), List.of(Scopes.READ, Scopes.WRITE))
+                : service.link();
+    }
+
     /** Returns a client with a detached document. */
     Peer detached() {
-        LoopbackLink link = service.link();
+        LoopbackLink link = link();
         return new Peer(link, Container.create(services(link, ContainerServices.WRITER), schema));
     }
 
@@ -102,7 +116,7 @@ final class Rig {
     }
 
     Peer load(Client client, ContainerSchema schema) {
-        LoopbackLink link = service.link();
+        LoopbackLink link = link();
         RecordedOutcome<Container> box = new RecordedOutcome<>();
         Container.load(services(link, client), documentId, schema, box);
         service.settle();

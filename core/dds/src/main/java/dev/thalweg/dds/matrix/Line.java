@@ -34,6 +34,12 @@ final class Line {
         return lines.isSuperseded(index);
     }
 
+    /** Returns the line that a pending undo inserts in its place, or else this one. */
+    Line pendingCopy() {
+        int position = lines.pendingCopy(index);
+        return position < 0 ? this : lines.axis.open(position);
+    }
+
     /** Returns the last of its successors, or else this line. */
     Line current() {
         Line line = this;

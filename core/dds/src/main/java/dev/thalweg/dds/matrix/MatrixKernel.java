@@ -84,6 +84,8 @@ final class MatrixKernel
     private int removedAt = NEVER;
     /* Includes the pending writes, oldest first. Removed lines are kept for them, because a copy may name these. */
     private final ArrayDeque<Write> writes = new ArrayDeque<>();
+    /* The writes of other clients to lines of which a pending undo has copied the earlier values. */
+    private final List<Write> missed = new ArrayList<>(0);
 
     MatrixKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -262,16 +264,29 @@ final class MatrixKernel
     boolean reconcile() {
         local = false;
         boolean changed = Reconciliation.run(rows.sequence);
-        if (!Reconciliation.run(columns.sequence) && !changed) {
-            return false;
-        }
+        changed |= Reconciliation.run(columns.sequence);
         // All are added to their cells again, because these must have them in their order.
         for (Write write : writes) {
-            if (!write.done && !write.unsent) {
+            if (changed && !write.done && !write.unsent) {
                 move(write, write.row.current(), write.column.current());
             }
         }
-        return true;
+        missed.forEach(this::copy);
+        missed.clear();
+        return changed;
+    }
+
+    /* Gives a pending copy the present value of a cell of its original, unless the user has written there. */
+    private void copy(Write original) {
+        Line row = original.row.pendingCopy();
+        Line column = original.column.pendingCopy();
+        if ((row != original.row || column != original.column) && !original.row.forgotten()
+                && !original.column.forgotten()
+                && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null && cell.newest.fills == null)) {
+            Write write = new Write(row, column, Cells.shown(Cells.get(original.row, original.column)));
+            write.fills = row != original.row ? rows : columns;
+            resend.accept(write);
+        }
     }
 
     private void move(Write write, Line row, Line column) {
@@ -308,6 +323,11 @@ final class MatrixKernel
         Write own = operation.write;
         if (own == null) {
             record(operation, row, column);
+            if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {
+                missed.clear();
+            } else if (row.pendingCopy() != row || column.pendingCopy() != column) {
+                missed.add(new Write(row, column, null));
+            }
             if (earlier != null) {
                 earlier.writing(row, column);
             }

@@ -48,7 +48,7 @@ final class StringCodec {
         switch (edit) {
             case SequenceEdit.Insert insert -> json.put("pos1", insert.position())
                     .put("seg", segment(insert.content(), insert.properties())).put("type", INSERT)
-                    .putIfPresent(Original.MEMBER, Original.write(insert.original()));
+                    .putIfPresent(Original.member(insert.original()), Original.write(insert.original()));
             case SequenceEdit.Remove remove ->
                     json.put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);
             case SequenceEdit.Annotate annotate -> {

@@ -125,6 +125,9 @@ final class Compaction {
         if (run.tags != null) {
             run.tags = Tracked.current(run.tags);
         }
+        if (run.precedes != null && !run.hasRemovedNeighbour()) {
+            run.precedes = null;
+        }
     }
 
     private static void joinRuns(Node leaf) {
@@ -153,7 +156,7 @@ final class Compaction {
 
     private static boolean plainText(Run run) {
         return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
-                && run.original == null && run.copy == null && run.content instanceof String;
+                && run.original == null && run.copy == null && run.precedes == null && run.content instanceof String;
     }
 
     private static void join(Node leaf, int from, int to, int length) {

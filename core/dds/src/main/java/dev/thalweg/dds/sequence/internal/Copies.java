@@ -30,7 +30,16 @@ public final class Copies {
 
     /** Notes the name of a run whose first removal has just been sequenced, if it outlasts the window. */
     void removed(Run run, int sequenceNumber) {
-        if ((run.tags != null || run.original != null) && run.insertion.sequenceNumber < sequenceNumber) {
+        boolean needed = run.tags != null || run.original != null;
+        // Pending text is resubmitted before all tombstones at its position, so that only a name keeps its place.
+        Run left = run.content instanceof Units || sequence.pending.isEmpty() ? null
+                : RunTree.nearest(run, Item.SHOWN, false);
+        for (; left != null && left.pending() && left.precedes == null && left.original == null && run.removedByOthers;
+                left = RunTree.nearest(left, Item.SHOWN, false)) {
+            left.precedes = run;
+            needed = true;
+        }
+        if (needed && run.insertion.sequenceNumber < sequenceNumber) {
             register(run, key(sequenceNumber, RunTree.before(run, View.at(sequenceNumber - 1))));
         }
     }
@@ -77,10 +86,53 @@ public final class Copies {
         return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1);
     }
 
-    /** Links an insertion that has just been applied, as far as this client has the originals. */
-    void link(Stamp stamp, Original name) {
+    /** Returns the name of the tombstone that a pending run precedes, or null. */
+    @Nullable
+    Original neighbour(Run run) {
+        Long key = run.precedes != null && run.hasRemovedNeighbour() ? run.precedes.name : null;
+        return key == null || run.content instanceof Units ? null
+                : new Original((int) (key >> 32), key.intValue(), Original.NO_COPY);
+    }
+
+    /**
+     * Called for an insertion that has just been applied.
+     *
+     * @param left its neighbour in the view
+     * @param view that of its sender, or null if it is pending
+     */
+    void inserted(Run run, SequenceEdit.Insert insert, @Nullable Run left, @Nullable View view) {
+        Run right = view == null ? null : RunTree.adjacent(run, true);
+        right = right == null || right.shown > 0 ? null : sequence.tree.find(insert.position() + run.length, view);
+        if (right != null && right.removals != null && (right.tags != null || right.copy != null)) {
+            precede(run, right);
+        } else if (insert.original() == null && left != null && left.precedes != null && left.precedes.copy == null) {
+            run.precedes = left.precedes;
+        }
+        if (insert.original() != null) {
+            link(run.insertion, insert.original());
+        }
+    }
+
+    private void precede(Run run, @Nullable Run tombstone) {
+        run.precedes = tombstone;
+        changed |= tombstone != null && !sequence.pending.isEmpty();
+    }
+
+    /* Finds the tombstones of a name, as far as this client has them. */
+    private void link(Stamp stamp, Original name) {
         View view = viewBefore(stamp, name.removal());
         if (view == null && (name.removal() <= 0 || name.removal() > stamp.reference)) {
+            return;
+        }
+        if (name.exchanged() == Original.NO_COPY) {
+            Run run = stamp.get(0);
+            long key = key(name.removal(), name.position());
+            Run next = view == null ? named(key)
+                    : isolate(sequence.tree.find(name.position(), view), sequence.tree.foundOffset);
+            if (next != null && next.removedAt() == name.removal() && stamp.pending()) {
+                register(next, key);
+            }
+            precede(run, next);
             return;
         }
         for (Run run = stamp.get(0); run != null;) {

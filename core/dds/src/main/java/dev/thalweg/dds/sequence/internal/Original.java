@@ -13,16 +13,26 @@ import org.jspecify.annotations.Nullable;
  *                  author has sent from the removal on
  * @param position  that of the first one just before the removal
  * @param exchanged -1, or the position of a delimiter of blocks that a restore has kept in the place of the original.
- *                  The inserted unit then stands for that delimiter
+ *                  The inserted unit then stands for that delimiter. {@link #NO_COPY} if the insertion is new text that
+ *                  was typed before the first of the removed units
  */
 public record Original(int removal, int position, int exchanged) {
     /** The member of an encoded insertion. */
     public static final String MEMBER = "revives";
+    /** The member of one that is no copy. */
+    public static final String PRECEDES = "precedes";
+    static final int NO_COPY = -2;
 
     /** Returns the name in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
     public static @Nullable Original read(JsonObject insertion) {
-        return insertion.get(MEMBER) instanceof JsonArray name && number(name, 1) >= 0
-                ? new Original(number(name, 0), number(name, 1), number(name, 2)) : null;
+        boolean copy = insertion.has(MEMBER);
+        return insertion.get(copy ? MEMBER : PRECEDES) instanceof JsonArray name && number(name, 1) >= 0
+                ? new Original(number(name, 0), number(name, 1), copy ? Math.max(-1, number(name, 2)) : NO_COPY) : null;
+    }
+
+    /** Returns the member that has a name. */
+    public static String member(@Nullable Original name) {
+        return name != null && name.exchanged == NO_COPY ? PRECEDES : MEMBER;
     }
 
     private static int number(JsonArray name, int index) {

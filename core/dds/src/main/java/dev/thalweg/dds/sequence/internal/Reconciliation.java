@@ -19,10 +19,14 @@ public final class Reconciliation {
         }
         sequence.copies.changed = false;
         boolean changed = false;
+        List<Run> neighbours = new ArrayList<>();
         for (int i = 0; i < sequence.window.size(); i++) {
             Stamp stamp = sequence.window.get(i);
             for (int j = 0; stamp.edit instanceof SequenceEdit.Insert && j < stamp.size(); j++) {
                 Run copy = stamp.get(j);
+                if (copy.live > 0 && copy.hasRemovedNeighbour()) {
+                    neighbours.add(copy);
+                }
                 for (Run from = copy.live > 0 ? copy.original : null; from != null; from = from.original) {
                     moveEdits(sequence, from, copy, true);
                     renameUnits(from, copy);
@@ -31,12 +35,25 @@ public final class Reconciliation {
             }
         }
         List<Run> due = new ArrayList<>();
+        List<Run> typed = new ArrayList<>();
         for (Stamp stamp : sequence.pending) {
             for (Run run : stamp.inOrder()) {
                 if (run.insertion == stamp && run.original != null
                         && !(run.original.pending() && run.original.original != null)) {
                     due.add(run);
+                } else if (run.insertion == stamp && run.original == null && run.hasRemovedNeighbour()) {
+                    typed.add(run);
                 }
+            }
+        }
+        // An earlier resubmission may have moved these away from their tombstones.
+        typed.sort(RunTree::compare);
+        for (Run run : typed) {
+            Run next = Objects.requireNonNull(run.precedes).newest();
+            Run right = RunTree.nearest(run, Item.LIVE, true);
+            if (next != run.precedes && next.live > 0 && right != null && RunTree.compare(right, next) < 0) {
+                sequence.move(run, Objects.requireNonNull(RunTree.adjacent(next, false)));
+                changed = true;
             }
         }
         while (!due.isEmpty()) {
@@ -47,7 +64,7 @@ public final class Reconciliation {
                 if (copy.copy != null) {
                     later.add(copy.copy);
                 }
-                changed |= resolve(sequence, copy, Objects.requireNonNull(copy.original));
+                changed |= resolve(sequence, copy, Objects.requireNonNull(copy.original), neighbours);
             }
             due = later;
         }
@@ -56,10 +73,21 @@ public final class Reconciliation {
         return changed;
     }
 
-    private static boolean resolve(Sequence sequence, Run copy, Run original) {
+    private static boolean resolve(Sequence sequence, Run copy, Run original, List<Run> neighbours) {
         Stamp removal = original.firstRemoval();
         if (removal != null && (removal.pending() ? removal.range != null : !copy.superseded)) {
-            return false;
+            // The copy stays, but goes behind what others have inserted before the original since.
+            Run left = copy;
+            for (Run run : neighbours) {
+                if (run.belongsBefore(original) && RunTree.compare(left, run) < 0 && RunTree.compare(run, original) < 0) {
+                    left = run;
+                }
+            }
+            if (left != copy) {
+                moveInsertions(sequence, copy, left);
+                sequence.move(copy, left);
+            }
+            return left != copy;
         }
         Run target = original;
         Run kept = original.insertion.exchanged;

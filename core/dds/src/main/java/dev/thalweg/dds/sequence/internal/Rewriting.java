@@ -48,7 +48,7 @@ final class Rewriting {
             int end = last.start + last.length;
             edits.add(new SequenceEdit.Insert(position,
                     insert.content() instanceof String text ? text.substring(start, end) : insert.content(),
-                    end - start, insert.properties(), name));
+                    end - start, insert.properties(), name != null ? name : sequence.copies.neighbour(last)));
         }
         return edits;
     }

@@ -38,6 +38,9 @@ public final class Run extends Item {
     Run original;
     @Nullable
     Run copy;
+    /** The removed units before which its author has inserted it. Their copy goes behind it. */
+    @Nullable
+    Run precedes;
     /** Its key in {@link RunTree#named}. */
     @Nullable
     Long name;
@@ -106,6 +109,16 @@ public final class Run extends Item {
         return last;
     }
 
+    /** Returns whether it belongs before a tombstone, by what it {@link #precedes}. That must be in the tree. */
+    boolean belongsBefore(Run tombstone) {
+        return precedes != null && RunTree.compare(precedes, tombstone) <= 0;
+    }
+
+    /** Returns whether it {@link #precedes} units that may still return. */
+    boolean hasRemovedNeighbour() {
+        return precedes != null && precedes.parent != null && precedes.removals != null;
+    }
+
     /** Returns whether an edit has inserted, removed or annotated it. */
     boolean has(Stamp stamp) {
         Link link = stamp.edit instanceof SequenceEdit.Annotate ? annotations : removals;
@@ -153,6 +166,7 @@ public final class Run extends Item {
         rest.removedByOthers = removedByOthers;
         rest.superseded = superseded;
         rest.overtaken = overtaken;
+        rest.precedes = precedes;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

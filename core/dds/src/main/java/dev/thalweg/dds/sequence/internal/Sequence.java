@@ -122,7 +122,7 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
-            link(stamp, insert);
+            copies.inserted(run, insert, left, null);
         } else if (edit != null) {
             select(List.of(edit), null, stamp);
             for (int i = 0; i < selection.size(); i++) {
@@ -175,7 +175,7 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
-            link(stamp, insert);
+            copies.inserted(run, insert, left, view);
             return;
         }
         stamp.sequenceNumber = sequenceNumber;
@@ -199,12 +199,6 @@ public final class Sequence {
             }
         }
         finishSelection(stamp);
-    }
-
-    private void link(Stamp stamp, SequenceEdit.Insert insert) {
-        if (insert.original() != null) {
-            copies.link(stamp, insert.original());
-        }
     }
 
     private void inspect(SequenceEdit edit) {

@@ -182,14 +182,26 @@ public final class Tracked extends RunSet {
         for (int i = 0; i < places.length; i++) {
             places[i] = RunTree.shownBefore(runs.get(i));
         }
+        int[] positions = new int[places.length];
+        for (int i = 0; i < places.length; i++) {
+            positions[i] = places[i] == places[nearest] ? start : places[i];
+        }
+        if (!behind && places.length > 0 && start < places[places.length - 1]) {
+            sequence.positions().forEach(start, places[places.length - 1], (run, from, to) -> {
+                int position = RunTree.shownBefore(run);
+                for (int i = 0; run.hasRemovedNeighbour() && i < positions.length; i++) {
+                    positions[i] = run.belongsBefore(runs.get(i)) ? Math.max(positions[i], position + run.length)
+                            : Math.min(positions[i], position);
+                }
+            });
+        }
         int restored = 0;
         for (int i = 0; i < places.length; i++) {
             Run run = runs.get(i);
             if (run.newest().shown > 0 || run.removedByOthers) {
                 continue;
             }
-            int position = restored + (places[i] == places[nearest] ? start : places[i]);
-            insertCopy(run, position, editor);
+            insertCopy(run, restored + positions[i], editor);
             restored += run.length;
         }
     }

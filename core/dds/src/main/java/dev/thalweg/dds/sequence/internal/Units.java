@@ -44,6 +44,14 @@ public abstract class Units {
         return run != null && run.pending();
     }
 
+    /** Returns the shown position of the pending copy of a unit, or -1 if it has none. */
+    public final int pendingCopy(int index) {
+        Run run = run(index);
+        Run copy = run == null ? null : run.newest();
+        return run == null || copy == null || copy == run || copy.shown == 0 || !copy.pending() ? -1
+                : RunTree.shownBefore(copy) + index - run.start;
+    }
+
     /** Notes a new run, or the second part of one. */
     static void added(Run run) {
         if (run.content instanceof Units units) {
