@@ -73,7 +73,7 @@ public final class ChannelTypes {
 
     /** Loads a document that can be edited without a service. Not API. */
     public Draft draft(String documentId, StoredSummary summary) throws ProtocolException {
-        return new ContainerDraft(documentId, summary, this);
+        return new SimulatedEdit(documentId, summary, this);
     }
 
     private static Map<String, ChannelType<?>> byUrl(ChannelType<?>... types) {

@@ -40,7 +40,7 @@ public final class Container {
     final Quorum quorum;
     final Audience audience;
     final Connection connection;
-    final History history;
+    final LogIdentity history;
     final DeltaManager deltas;
     final Inbound inbound;
     final Submissions submissions;
@@ -80,7 +80,7 @@ public final class Container {
         submissions = new Submissions(this);
         parts = new DocumentParts(new DocumentMetadata(), new RecentBatches(), services.types().ids(),
                 new AttachmentBlobs(submissions, services.ids()));
-        history = new History(services.timers(), parts.metadata);
+        history = new LogIdentity(services.timers(), parts.metadata);
         deltas = new DeltaManager(services.timers(), services.ids(), services.options(), history, inbound);
         stores = new DataStores(this);
         writer = new SummaryWriter(stores, parts);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Delivers the messages of a document exactly once and in order. Messages can arrive early, twice, or not at all;
  * missing ones are read from the service's record, with one request at a time.
  *
- * <p>On a new connection, no message is processed until the service has shown that it continues the same {@link History}.
+ * <p>On a new connection, no message is processed until the service has shown that it continues the same {@link LogIdentity}.
  * The request for missed messages begins with the last processed one, so that this takes no additional round trip.
  */
 final class DeltaManager {
@@ -59,7 +59,7 @@ final class DeltaManager {
 
     final MessageRuns runs;
     private final Timers timers;
-    private final History history;
+    private final LogIdentity history;
     private final Handler handler;
     private final Backoff backoff;
     private final Map<Integer, SequencedMessage> early = new HashMap<>();
@@ -92,7 +92,7 @@ final class DeltaManager {
     private boolean stopped;
     private @Nullable Subscription retry;
 
-    DeltaManager(Timers timers, Ids ids, ContainerOptions options, History history, Handler handler) {
+    DeltaManager(Timers timers, Ids ids, ContainerOptions options, LogIdentity history, Handler handler) {
         runs = new MessageRuns(timers);
         this.timers = timers;
         this.history = history;
@@ -249,7 +249,7 @@ final class DeltaManager {
     private void compare(SequencedMessage message) {
         SequencedMessage own = history.last();
         if (own != null && own.sequenceNumber() == message.sequenceNumber()) {
-            compared(History.same(own, message));
+            compared(LogIdentity.same(own, message));
         }
     }
 
@@ -375,7 +375,7 @@ final class DeltaManager {
         boolean overlaps = false;
         if (repeated != null && !page.isEmpty() && page.get(0).sequenceNumber() == from) {
             overlaps = true;
-            compared(History.same(repeated, page.get(0)));
+            compared(LogIdentity.same(repeated, page.get(0)));
         } else if (checking) {
             notRecorded(!page.isEmpty());
             return;

@@ -259,7 +259,7 @@ final class Replacing implements PendingOp.Owner {
         return switch (edit) {
             case PendingOp.Edit change when unchanged.containsKey(change.owner()) -> {
                 boolean applied = Boolean.TRUE.equals(unchanged.get(change.owner()))
-                        && Restoring.apply(container, StoredOperation.of(edit));
+                        && StashedEdits.apply(container, StoredOperation.of(edit));
                 unchanged.put(change.owner(), applied);
                 yield applied ? null : "it has positions in a structure that has changed since";
             }
@@ -296,7 +296,7 @@ final class Replacing implements PendingOp.Owner {
     }
 
     private static @Nullable String create(Container container, PendingOp creation, boolean exists) {
-        return exists || Restoring.apply(container, StoredOperation.of(creation)) ? null : MISSING;
+        return exists || StashedEdits.apply(container, StoredOperation.of(creation)) ? null : MISSING;
     }
 
     @Override

@@ -200,7 +200,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         String path = StoredOperation.path(operation.envelope());
         boolean withheld = operation.kind == StoredOperation.WITHHELD
                 || operation.kind == StoredOperation.DEPENDENT && withheldPaths.contains(path);
-        if (withheld || path.isEmpty() || !Restoring.apply(container, operation)) {
+        if (withheld || path.isEmpty() || !StashedEdits.apply(container, operation)) {
             if (operation.kind == StoredOperation.DEPENDENT) {
                 withheldPaths.add(path);
             }

@@ -325,7 +325,7 @@ public final class StoredContainer {
             previous.flush();
             SequencedMessage own = copy.message(at);
             if (own != null && !page.isEmpty() && page.get(0).sequenceNumber() == at
-                    && History.same(own, page.get(0))) {
+                    && LogIdentity.same(own, page.get(0))) {
                 copy.addUnprocessed(Outbox.part(page, 1, page.size()));
             }
             rebuild(previous, true, "the document was loaded again");

@@ -247,7 +247,7 @@ final class StoredCopy {
     boolean catchUp(StoredCopy newer) {
         SequencedMessage own = message(end());
         SequencedMessage other = newer.message(end());
-        boolean same = own != null && other != null ? History.same(own, other)
+        boolean same = own != null && other != null ? LogIdentity.same(own, other)
                 : base != null && newer.base != null && end() == start && newer.start == start
                         && base.handle().equals(newer.base.handle()) && Objects.equals(metadata(), newer.metadata());
         if (same) {

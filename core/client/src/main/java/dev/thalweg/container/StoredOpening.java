@@ -156,8 +156,8 @@ final class StoredOpening {
     private static boolean same(StoredSummary one, StoredSummary other) {
         try {
             DocumentMetadata metadata = new DocumentMetadata();
-            metadata.load(History.metadataOf(one));
-            return metadata.sameDocument(History.metadataOf(other));
+            metadata.load(LogIdentity.metadataOf(one));
+            return metadata.sameDocument(LogIdentity.metadataOf(other));
         } catch (ProtocolException e) {
             return false;
         }

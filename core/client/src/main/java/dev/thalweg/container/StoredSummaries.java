@@ -74,7 +74,7 @@ final class StoredSummaries {
         container.service().latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, latest -> {
             try {
                 int covered = latest == null ? 0 : SummaryBase.of(latest).sequenceNumber();
-                if (latest == null || !container.parts.metadata.sameDocument(History.metadataOf(latest))
+                if (latest == null || !container.parts.metadata.sameDocument(LogIdentity.metadataOf(latest))
                         || covered > copy.end() || !canStartAt(copy, covered)
                         || covered <= copy.start && copy.base != null) {
                     outcome.failed(unusable());
@@ -101,7 +101,7 @@ final class StoredSummaries {
             SequencedMessage own = copy.message(known);
             if (follows && from + read.size() < known) {
                 complete(container, copy, summary, covered, read, outcome);
-            } else if (!follows || own == null || !History.same(own, read.get(read.size() - 1))
+            } else if (!follows || own == null || !LogIdentity.same(own, read.get(read.size() - 1))
                     || !canStartAt(copy, covered)) {
                 outcome.failed(unusable());
             } else {

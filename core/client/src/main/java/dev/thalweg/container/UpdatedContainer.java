@@ -128,6 +128,6 @@ final class UpdatedContainer implements LatestState {
             return state.sequenceNumber() == message.sequenceNumber();
         }
         SequencedMessage last = state.history.last();
-        return last == null || last.sequenceNumber() != message.sequenceNumber() || History.same(last, message);
+        return last == null || last.sequenceNumber() != message.sequenceNumber() || LogIdentity.same(last, message);
     }
 }

@@ -25,7 +25,7 @@ class DeltaManagerTest {
     private final List<Outcome<List<SequencedMessage>>> asked = new ArrayList<>();
     private int caughtUp;
 
-    private final History history = new History(new StillTimers(), new DocumentMetadata());
+    private final LogIdentity history = new LogIdentity(new StillTimers(), new DocumentMetadata());
     private final DeltaManager deltas = new DeltaManager(new StillTimers(), new NoChance(), ContainerOptions.DEFAULT,
             history, new DeltaManager.Handler() {
                 @Override

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the edits that turn a stored text into some drafts. Whatever no draft contains is deleted. */
+/** Computes the edits that turn a stored text into planned blocks. Whatever none of them contains is deleted. */
 final class EditWriter {
     private final List<TextEdit> contents;
     private final List<TextEdit> edits = new ArrayList<>();
@@ -32,14 +32,14 @@ final class EditWriter {
         this.contents = contents;
     }
 
-    static List<TextEdit> write(List<TextEdit> contents, List<Draft> drafts) {
+    static List<TextEdit> write(List<TextEdit> contents, List<PlannedBlock> plan) {
         EditWriter writer = new EditWriter(contents);
         int following = 0;
-        for (int i = 0; i < drafts.size(); i++) {
-            while (following < drafts.size() && (following <= i || drafts.get(following).start() == Run.NOT_STORED)) {
+        for (int i = 0; i < plan.size(); i++) {
+            while (following < plan.size() && (following <= i || plan.get(following).start() == Run.NOT_STORED)) {
                 following++;
             }
-            writer.write(drafts.get(i), following < drafts.size() ? drafts.get(following).source : null);
+            writer.write(plan.get(i), following < plan.size() ? plan.get(following).source : null);
         }
         writer.deleteTo(contents.stream().mapToInt(edit -> ((TextEdit.Insert) edit).text().length()).sum());
         if (!writer.edits.isEmpty() && writer.edits.getLast() instanceof TextEdit.Retain retain
@@ -49,38 +49,38 @@ final class EditWriter {
         return writer.edits;
     }
 
-    private void write(Draft draft, @Nullable Block following) {
-        Block source = draft.source;
-        boolean stored = draft.start() != Run.NOT_STORED;
+    private void write(PlannedBlock planned, @Nullable Block following) {
+        Block source = planned.source;
+        boolean stored = planned.start() != Run.NOT_STORED;
         int markerAt = source == null ? Run.NOT_STORED : source.markerAt;
-        unknown = source != null && stored ? source.unknown : unknownAround(draft, following);
+        unknown = source != null && stored ? source.unknown : unknownAround(planned, following);
         // A paragraph without a marker needs none while it is in the containers of the previous block.
-        if (!stored || markerAt != Run.NOT_STORED || !draft.marker.equals(Block.PARAGRAPH)
-                || !draft.path.equals(Block.pathAfter(path))
-                || !(closed || atom && !draft.runs.isEmpty())) {
-            List<JsonObject> entries = entries(draft);
+        if (!stored || markerAt != Run.NOT_STORED || !planned.marker.equals(Block.PARAGRAPH)
+                || !planned.path.equals(Block.pathAfter(path))
+                || !(closed || atom && !planned.runs.isEmpty())) {
+            List<JsonObject> entries = entries(planned);
             boolean same = source != null && markerAt != Run.NOT_STORED && entries.equals(source.entries);
-            add(new Run(Schema.MARKER, same ? draft.marker : withContainers(draft.marker, entries), markerAt));
+            add(new Run(Schema.MARKER, same ? planned.marker : withContainers(planned.marker, entries), markerAt));
         }
-        draft.runs.forEach(this::add);
-        closed = draft.newlineAt != Run.NOT_STORED || draft.changed || !stored;
-        if (draft.newlineAt != Run.NOT_STORED) {
-            deleteTo(draft.newlineAt);
+        planned.runs.forEach(this::add);
+        closed = planned.newlineAt != Run.NOT_STORED || planned.changed || !stored;
+        if (planned.newlineAt != Run.NOT_STORED) {
+            deleteTo(planned.newlineAt);
             retain(1, JsonObject.EMPTY);
         } else if (closed) {
             add(new Run("\n", JsonObject.EMPTY));
         }
-        path = draft.path;
+        path = planned.path;
         atom = source != null && source.isAtom();
     }
 
     /* A new block joins the unknown containers that enclose both of its neighbours. */
-    private List<Unknown> unknownAround(Draft draft, @Nullable Block following) {
+    private List<Unknown> unknownAround(PlannedBlock planned, @Nullable Block following) {
         List<Unknown> around = new ArrayList<>();
         for (int i = 0; following != null && i < unknown.size() && i < following.unknown.size(); i++) {
             Unknown next = following.unknown.get(i);
             if (!Container.continues(unknown.get(i).entry(), next.entry())
-                    || next.depth() > Container.shared(draft.path, following.path)) {
+                    || next.depth() > Container.shared(planned.path, following.path)) {
                 break;
             }
             around.add(next);
@@ -89,21 +89,21 @@ final class EditWriter {
     }
 
     /* Stored entries stay as they are unless they would now be read differently. */
-    private List<JsonObject> entries(Draft draft) {
-        Block source = draft.source;
-        int shared = Container.shared(path, draft.path);
-        int kept = source == null ? 0 : Math.min(source.entries.size(), Container.shared(source.path, draft.path));
+    private List<JsonObject> entries(PlannedBlock planned) {
+        Block source = planned.source;
+        int shared = Container.shared(path, planned.path);
+        int kept = source == null ? 0 : Math.min(source.entries.size(), Container.shared(source.path, planned.path));
         List<JsonObject> entries = new ArrayList<>();
-        for (int depth = 0; depth < draft.path.size(); depth++) {
-            Container container = draft.path.get(depth);
-            if (container.kind == Kind.ITEM && draft.path.get(depth - 1).kind == Kind.LIST) {
+        for (int depth = 0; depth < planned.path.size(); depth++) {
+            Container container = planned.path.get(depth);
+            if (container.kind == Kind.ITEM && planned.path.get(depth - 1).kind == Kind.LIST) {
                 // A revision may have made a task list of a list to which a user has added an item since.
-                container.setType(Container.itemOf(draft.path.get(depth - 1).type()));
+                container.setType(Container.itemOf(planned.path.get(depth - 1).type()));
             }
             JsonObject own = source != null && depth < kept ? source.entries.get(depth) : null;
             // Details end with their content, also without "first".
-            boolean apart = source != null && kept == draft.path.size() && container.type().equals("details")
-                    && !BlockReader.continues(path, draft.path, source.entries, depth);
+            boolean apart = source != null && kept == planned.path.size() && container.type().equals("details")
+                    && !BlockReader.continues(path, planned.path, source.entries, depth);
             boolean first = depth >= shared
                     && (own == null ? container.kind == Kind.ITEM || container.kind == Kind.CONTENT
                             : Container.first(own))
@@ -111,7 +111,7 @@ final class EditWriter {
                             && Container.continues(path.get(depth).entry, container.entry);
             // Only the attributes in the first block count, and a rewrite would replace a concurrent change of a subtask.
             boolean nested = own != null && depth < shared && Container.continues(own, container.entry)
-                    && draft.path.stream().skip(depth + 1L).anyMatch(inner -> inner.type().equals(container.type()));
+                    && planned.path.stream().skip(depth + 1L).anyMatch(inner -> inner.type().equals(container.type()));
             if (own != null && (!container.changed || nested) && first == Container.first(own)
                     && (depth < shared || Attributes.without(own, "first").equals(container.entry))) {
                 entries.add(own);

@@ -64,7 +64,7 @@ record MarkdownTail(String idPrefix, int from, String context, List<Run> skipped
         Input input = new Input(Schema.STANDARD, InputLimits.STANDARD);
         List<Block> read = Format.MARKDOWN.read(context + tail, input);
         boolean empty = read.size() == 1 && read.getFirst().isBlank() && read.getFirst().path.isEmpty();
-        List<Draft> drafts = new ArrayList<>();
+        List<PlannedBlock> plan = new ArrayList<>();
         Set<Container> seen = new HashSet<>();
         int table = tables;
         int row = rows;
@@ -78,10 +78,10 @@ record MarkdownTail(String idPrefix, int from, String context, List<Run> skipped
                     container.setId(idPrefix + "c" + container.column);
                 }
             }
-            drafts.add(Draft.copy(block, block.path));
+            plan.add(PlannedBlock.copy(block, block.path));
         }
         List<Run> characters = new ArrayList<>();
-        for (TextEdit edit : EditWriter.write(List.of(), drafts)) {
+        for (TextEdit edit : EditWriter.write(List.of(), plan)) {
             TextEdit.Insert insert = (TextEdit.Insert) edit;
             for (char unit : insert.text().toCharArray()) {
                 // The first block must not continue a list or a quote that the text has before it.

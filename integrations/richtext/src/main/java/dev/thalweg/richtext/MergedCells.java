@@ -68,44 +68,44 @@ final class MergedCells {
     }
 
     /**
-     * Returns drafts in the order of the stored text. Where the outermost container changes anyway, the text moves to
+     * Returns the plan in the order of the stored text. Where the outermost container changes anyway, the text moves to
      * the place where it is shown.
      */
-    static List<Draft> stored(List<Draft> drafts, List<Block> stored, Set<Container> touched) {
+    static List<PlannedBlock> stored(List<PlannedBlock> plan, List<Block> stored, Set<Container> touched) {
         Set<Block> kept = new HashSet<>();
-        drafts.stream().filter(draft -> draft.source != null).forEach(draft -> kept.add(draft.source));
-        Map<Block, List<Draft>> staying = new HashMap<>();
+        plan.stream().filter(planned -> planned.source != null).forEach(planned -> kept.add(planned.source));
+        Map<Block, List<PlannedBlock>> staying = new HashMap<>();
         BitSet moving = new BitSet();
         for (Block block : stored) {
             Block anchor = block.storedAfter;
             if (anchor != null && kept.contains(anchor) && !touched.contains(block.path.getFirst())) {
-                Draft draft = Draft.keep(block, anchor.path);
-                draft.changed = false;
-                staying.computeIfAbsent(anchor, key -> new ArrayList<>()).add(draft);
+                PlannedBlock planned = PlannedBlock.keep(block, anchor.path);
+                planned.changed = false;
+                staying.computeIfAbsent(anchor, key -> new ArrayList<>()).add(planned);
             } else if (anchor != null) {
                 moving.set(block.start(), block.end());
             }
         }
-        List<Draft> ordered = new ArrayList<>();
-        for (Draft draft : drafts) {
-            if (draft.source != null && draft.source.storedAfter != null && !moving.get(draft.start())) {
+        List<PlannedBlock> ordered = new ArrayList<>();
+        for (PlannedBlock planned : plan) {
+            if (planned.source != null && planned.source.storedAfter != null && !moving.get(planned.start())) {
                 continue;
             }
-            ordered.add(moving.isEmpty() ? draft : without(draft, moving));
-            ordered.addAll(staying.getOrDefault(draft.source, List.of()));
+            ordered.add(moving.isEmpty() ? planned : without(planned, moving));
+            ordered.addAll(staying.getOrDefault(planned.source, List.of()));
         }
         return ordered;
     }
 
-    /* Inserts anew what a draft has at some stored positions. */
-    private static Draft without(Draft draft, BitSet positions) {
-        boolean moves = draft.start() != Run.NOT_STORED && positions.get(draft.start());
-        Draft copy = new Draft(moves ? null : draft.source, draft.marker, draft.path);
-        draft.runs.forEach(run -> copy.runs.add(
+    /* Inserts anew what a block has at some stored positions. */
+    private static PlannedBlock without(PlannedBlock planned, BitSet positions) {
+        boolean moves = planned.start() != Run.NOT_STORED && positions.get(planned.start());
+        PlannedBlock copy = new PlannedBlock(moves ? null : planned.source, planned.marker, planned.path);
+        planned.runs.forEach(run -> copy.runs.add(
                 run.at() != Run.NOT_STORED && positions.get(run.at()) ? new Run(run.text(), run.attributes()) : run));
-        copy.newlineAt = draft.newlineAt != Run.NOT_STORED && positions.get(draft.newlineAt) ? Run.NOT_STORED
-                : draft.newlineAt;
-        copy.changed = draft.changed || copy.newlineAt != draft.newlineAt;
+        copy.newlineAt = planned.newlineAt != Run.NOT_STORED && positions.get(planned.newlineAt) ? Run.NOT_STORED
+                : planned.newlineAt;
+        copy.changed = planned.changed || copy.newlineAt != planned.newlineAt;
         return copy;
     }
 }

@@ -29,7 +29,7 @@ final class Revision {
     /* Stored blocks that were moved, by the revised block at their new place. */
     private final Map<Block, Block> moves = new HashMap<>();
 
-    private final List<Draft> drafts = new ArrayList<>();
+    private final List<PlannedBlock> plan = new ArrayList<>();
     private int nextRevised;
     private int nextStored;
 
@@ -104,7 +104,7 @@ final class Revision {
     }
 
     /** Returns the blocks that the text is to have. */
-    List<Draft> drafts() {
+    List<PlannedBlock> plan() {
         Set<Block> moved = new HashSet<>(moves.values());
         for (int i = 0; i < groups.size(); i++) {
             Group group = groups.get(i);
@@ -124,15 +124,15 @@ final class Revision {
             while (!stored.get(nextStored).equals(group.stored().getFirst())) {
                 keepNext();
             }
-            int before = drafts.size();
+            int before = plan.size();
             if (!group.revised().isEmpty()) {
                 merge(group);
             } else if (!moved.contains(group.stored().getFirst())
                     && !text(group.original()).equals(text(group.stored()))) {
                 // A user has typed in a block that the revision deletes.
-                group.stored().forEach(block -> drafts.add(Draft.keep(block, block.path)));
+                group.stored().forEach(block -> plan.add(PlannedBlock.keep(block, block.path)));
             }
-            skipStored(group.stored().getLast(), drafts.size() > before);
+            skipStored(group.stored().getLast(), plan.size() > before);
         }
         revised.subList(nextRevised, revised.size()).forEach(this::insert);
         while (nextStored < stored.size()) {
@@ -156,7 +156,7 @@ final class Revision {
         while (!stored.get(nextStored++).equals(last)) {
             Block between = stored.get(nextStored);
             if (omitted.contains(between) && between.hasUnknownContent()) {
-                drafts.add(merged ? Draft.copy(between, drafts.getLast().path) : Draft.keep(between, between.path));
+                plan.add(merged ? PlannedBlock.copy(between, plan.getLast().path) : PlannedBlock.keep(between, between.path));
             }
         }
     }
@@ -174,87 +174,87 @@ final class Revision {
         Block original = group.original().getFirst();
         Block first = group.stored().getFirst();
         if (isUnchanged(group) && group.stored().size() == 1) {
-            drafts.add(Draft.keep(first, paths.of(original, group.revised().getFirst(), first)));
+            plan.add(PlannedBlock.keep(first, paths.of(original, group.revised().getFirst(), first)));
         } else if (original.isAtom() != first.isAtom()) {
             group.revised().forEach(this::insert);
         } else {
-            drafts.addAll(new WordMerge(format, paths, group.original(), group.revised(), group.stored()).drafts());
+            plan.addAll(new WordMerge(format, paths, group.original(), group.revised(), group.stored()).plan());
         }
     }
 
     private void keepNext() {
         Block block = stored.get(nextStored++);
-        drafts.add(Draft.keep(block, block.path));
+        plan.add(PlannedBlock.keep(block, block.path));
     }
 
     private void insert(Block block) {
         List<Container> path = paths.of(block);
         // Stored blocks that belong more closely to the previous block come first, or their container would be divided.
-        while (!drafts.isEmpty() && nextStored < stored.size() && !grouped.contains(stored.get(nextStored))
-                && Container.shared(drafts.getLast().path, stored.get(nextStored).path) > Container
-                        .shared(drafts.getLast().path, path)) {
+        while (!plan.isEmpty() && nextStored < stored.size() && !grouped.contains(stored.get(nextStored))
+                && Container.shared(plan.getLast().path, stored.get(nextStored).path) > Container
+                        .shared(plan.getLast().path, path)) {
             keepNext();
         }
-        drafts.add(Draft.copy(moves.getOrDefault(block, block), path));
+        plan.add(PlannedBlock.copy(moves.getOrDefault(block, block), path));
     }
 
-    private boolean isOmitted(Draft draft) {
-        return draft.source != null && omitted.contains(draft.source);
+    private boolean isOmitted(PlannedBlock planned) {
+        return planned.source != null && omitted.contains(planned.source);
     }
 
     /* An omitted block must neither keep a deleted container alive nor divide one. */
-    private List<Draft> withOmittedInPlace() {
-        List<Draft> placed = new ArrayList<>();
+    private List<PlannedBlock> withOmittedInPlace() {
+        List<PlannedBlock> placed = new ArrayList<>();
         int following = 0;
-        for (int i = 0; i < drafts.size(); i++) {
-            Draft draft = drafts.get(i);
-            while (following < drafts.size() && (following <= i || isOmitted(drafts.get(following)))) {
+        for (int i = 0; i < plan.size(); i++) {
+            PlannedBlock planned = plan.get(i);
+            while (following < plan.size() && (following <= i || isOmitted(plan.get(following)))) {
                 following++;
             }
-            if (isOmitted(draft) && draft.source != null) {
+            if (isOmitted(planned) && planned.source != null) {
                 List<Container> before = placed.isEmpty() ? List.of() : placed.getLast().path;
-                List<Container> after = following < drafts.size() ? drafts.get(following).path : List.of();
+                List<Container> after = following < plan.size() ? plan.get(following).path : List.of();
                 int around = Container.shared(before, after);
-                int withBefore = Container.shared(draft.path, before);
+                int withBefore = Container.shared(planned.path, before);
                 boolean fits = withBefore >= around
-                        && Math.max(withBefore, Container.shared(draft.path, after)) == draft.path.size();
-                if (draft.start() == Run.NOT_STORED || !fits && !draft.source.hasUnknownContent()) {
+                        && Math.max(withBefore, Container.shared(planned.path, after)) == planned.path.size();
+                if (planned.start() == Run.NOT_STORED || !fits && !planned.source.hasUnknownContent()) {
                     continue;
                 } else if (!fits) {
-                    draft.path = around == 0 ? List.of() : before;
-                    draft.changed = true;
+                    planned.path = around == 0 ? List.of() : before;
+                    planned.changed = true;
                 }
             }
-            placed.add(draft);
+            placed.add(planned);
         }
         return placed;
     }
 
     /* Repairs are stored only in outermost containers that change anyway. */
-    private List<Draft> withoutNeedlessRepairs(List<Draft> all) {
+    private List<PlannedBlock> withoutNeedlessRepairs(List<PlannedBlock> all) {
         Set<Container> touched = new HashSet<>();
         Set<Block> kept = new HashSet<>(omitted);
-        for (Draft draft : all) {
-            if (draft.changed || draft.path.stream().anyMatch(container -> container.changed)) {
-                draft.path.stream().limit(1).forEach(touched::add);
-            } else if (draft.source != null) {
-                kept.add(draft.source);
+        for (PlannedBlock planned : all) {
+            if (planned.changed || planned.path.stream().anyMatch(container -> container.changed)) {
+                planned.path.stream().limit(1).forEach(touched::add);
+            } else if (planned.source != null) {
+                kept.add(planned.source);
             }
         }
         stored.stream().filter(block -> !kept.contains(block) && !block.path.isEmpty())
                 .forEach(block -> touched.add(block.path.getFirst()));
-        List<Draft> result = new ArrayList<>();
-        for (Draft draft : all) {
-            boolean repair = draft.path.isEmpty() ? draft.changed || all.size() > 1
-                    : touched.contains(draft.path.getFirst());
-            for (Container container : draft.path) {
+        List<PlannedBlock> result = new ArrayList<>();
+        for (PlannedBlock planned : all) {
+            boolean repair = planned.path.isEmpty() ? planned.changed || all.size() > 1
+                    : touched.contains(planned.path.getFirst());
+            for (Container container : planned.path) {
                 if (container.unrepaired != null) {
                     container.entry = repair ? container.entry : container.unrepaired;
                     container.changed = repair;
                 }
             }
-            if (repair || draft.start() != Run.NOT_STORED) {
-                result.add(draft);
+            if (repair || planned.start() != Run.NOT_STORED) {
+                result.add(planned);
             }
         }
         return MergedCells.stored(result, stored, touched);

@@ -116,7 +116,7 @@ public final class RichTextFormat {
         // The format omits the same things from both versions, so they are no differences and stay stored.
         Version before = original == null ? read(format.write(stored), InputLimits.NONE) : read(original, stored);
         List<TextEdit> edits = EditWriter.write(contents,
-                new Revision(format, before.blocks(), after.blocks(), stored).drafts());
+                new Revision(format, before.blocks(), after.blocks(), stored).plan());
         if (!edits.isEmpty()) {
             text.apply(base.translate(edits, Editing.DIRECT));
         }

@@ -17,7 +17,7 @@ final class WordMerge {
     private final int[] revisedToOriginal;
     private final int[] storedToOriginal;
 
-    private final List<Draft> drafts = new ArrayList<>();
+    private final List<PlannedBlock> plan = new ArrayList<>();
     /* The first stored unit that is neither kept nor deleted yet. */
     private int next;
     /* The characters of a mention that were kept so far, with their new attributes. */
@@ -39,7 +39,7 @@ final class WordMerge {
         storedToOriginal = Diff.invert(originalToStored, this.stored.size());
     }
 
-    List<Draft> drafts() {
+    List<PlannedBlock> plan() {
         int previous = Diff.NONE;
         for (int from = 0, to = 1; from < revised.size(); from = to++) {
             int index = revisedToOriginal[from];
@@ -63,8 +63,8 @@ final class WordMerge {
         }
         skipTo(stored.size());
         endMention();
-        drafts.getLast().newlineAt = stored.getLast().block().newlineAt;
-        return drafts;
+        plan.getLast().newlineAt = stored.getLast().block().newlineAt;
+        return plan;
     }
 
     /* Deletes the stored units that the revision has deleted, and keeps those that it has not seen. */
@@ -72,14 +72,14 @@ final class WordMerge {
         for (; next < end; next++) {
             Unit unit = stored.get(next);
             boolean wouldAppear = unit.key().isEmpty() && unit.block().schema.showsEmbed(unit.run())
-                    && !drafts.getLast().hidesEmbeds();
+                    && !plan.getLast().hidesEmbeds();
             if (storedToOriginal[next] != Diff.NONE || wouldAppear) {
                 endMention();
             } else if (unit.isStart()) {
-                start(new Draft(unit.block(), unit.block().marker, unit.block().path));
+                start(new PlannedBlock(unit.block(), unit.block().marker, unit.block().path));
             } else {
                 if (afterInsertedSpace && unit.key().equals(" ")) {
-                    drafts.getLast().runs.removeLast();
+                    plan.getLast().runs.removeLast();
                 }
                 add(unit, unit.run().attributes());
             }
@@ -90,11 +90,11 @@ final class WordMerge {
         Unit unit = stored.get(next);
         JsonObject attributes = merge(before.run().attributes(), after.run().attributes(), unit.run().attributes());
         if (unit.isStart()) {
-            start(new Draft(unit.block(), attributes, paths.of(before.block(), after.block(), unit.block())));
+            start(new PlannedBlock(unit.block(), attributes, paths.of(before.block(), after.block(), unit.block())));
         } else {
             // A code block hides marks and embeds, which must neither appear nor disappear with its type.
-            boolean hidden = unit.block().isCode() != drafts.getLast().isCode()
-                    || unit.run().isMarker() && drafts.getLast().hidesEmbeds();
+            boolean hidden = unit.block().isCode() != plan.getLast().isCode()
+                    || unit.run().isMarker() && plan.getLast().hidesEmbeds();
             add(unit, hidden ? after.run().attributes() : attributes);
         }
         next++;
@@ -114,12 +114,12 @@ final class WordMerge {
                 after, kept);
     }
 
-    private void start(Draft draft) {
+    private void start(PlannedBlock planned) {
         endMention();
-        if (next > 0 && draft.source != null) {
-            drafts.getLast().newlineAt = stored.get(next - 1).block().newlineAt;
+        if (next > 0 && planned.source != null) {
+            plan.getLast().newlineAt = stored.get(next - 1).block().newlineAt;
         }
-        drafts.add(draft);
+        plan.add(planned);
         afterInsertedSpace = false;
     }
 
@@ -133,7 +133,7 @@ final class WordMerge {
             mention.add(new Run(unit.key(), attributes, run.at()));
         } else {
             endMention();
-            drafts.getLast().runs.add(new Run(run.text(), attributes, run.at()));
+            plan.getLast().runs.add(new Run(run.text(), attributes, run.at()));
         }
     }
 
@@ -144,9 +144,9 @@ final class WordMerge {
         }
         Run whole = new Run(Schema.MARKER, mention.getFirst().attributes(), mention.getFirst().at());
         if (whole.embed().equals("mention") && whole.label().codePoints().count() == mention.size()) {
-            drafts.getLast().runs.add(whole);
+            plan.getLast().runs.add(whole);
         } else {
-            mention.forEach(run -> drafts.getLast().runs
+            mention.forEach(run -> plan.getLast().runs
                     .add(new Run(run.text(), Attributes.filter(run.attributes(), name -> !name.startsWith("$")))));
         }
         mention.clear();
@@ -169,7 +169,7 @@ final class WordMerge {
         JsonObject link = Attributes.object(surrounding, "link");
         for (Unit unit : units) {
             if (unit.isStart()) {
-                start(new Draft(null, unit.block().marker, paths.of(unit.block())));
+                start(new PlannedBlock(null, unit.block().marker, paths.of(unit.block())));
                 continue;
             }
             JsonObject attributes = unit.run().attributes();
@@ -177,8 +177,8 @@ final class WordMerge {
                 attributes = attributes.with("link",
                         Attributes.merge(JsonObject.EMPTY, own, Attributes.without(link, "title")));
             }
-            drafts.getLast().runs.add(new Run(unit.run().text(), Attributes.merge(JsonObject.EMPTY, attributes,
-                    drafts.getLast().isCode() ? JsonObject.EMPTY : inherited)));
+            plan.getLast().runs.add(new Run(unit.run().text(), Attributes.merge(JsonObject.EMPTY, attributes,
+                    plan.getLast().isCode() ? JsonObject.EMPTY : inherited)));
             afterInsertedSpace = unit.key().equals(" ");
         }
     }

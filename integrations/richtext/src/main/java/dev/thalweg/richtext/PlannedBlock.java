@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A block as it is to be stored. */
-final class Draft {
+final class PlannedBlock {
     /** The stored block whose start it keeps. */
     final @Nullable Block source;
     final JsonObject marker;
@@ -16,27 +16,27 @@ final class Draft {
     /** Whether it must be stored completely, with its {@code \n}. */
     boolean changed = true;
 
-    Draft(@Nullable Block source, JsonObject marker, List<Container> path) {
+    PlannedBlock(@Nullable Block source, JsonObject marker, List<Container> path) {
         this.source = source;
         this.marker = marker;
         this.path = path;
     }
 
     /** Keeps the type and the content of a stored block. */
-    static Draft keep(Block block, List<Container> path) {
-        Draft draft = new Draft(block, block.marker, path);
-        draft.runs.addAll(block.runs);
-        draft.newlineAt = block.newlineAt;
-        draft.changed = !path.equals(block.path);
-        return draft;
+    static PlannedBlock keep(Block block, List<Container> path) {
+        PlannedBlock planned = new PlannedBlock(block, block.marker, path);
+        planned.runs.addAll(block.runs);
+        planned.newlineAt = block.newlineAt;
+        planned.changed = !path.equals(block.path);
+        return planned;
     }
 
     /** Inserts the type and the content of a block. */
-    static Draft copy(Block block, List<Container> path) {
-        Draft draft = new Draft(null,
+    static PlannedBlock copy(Block block, List<Container> path) {
+        PlannedBlock planned = new PlannedBlock(null,
                 Attributes.without(Attributes.without(block.marker, Schema.IN), MergedCells.MERGED), path);
-        block.runs.forEach(run -> draft.runs.add(new Run(run.text(), run.attributes())));
-        return draft;
+        block.runs.forEach(run -> planned.runs.add(new Run(run.text(), run.attributes())));
+        return planned;
     }
 
     boolean isCode() {

@@ -9,8 +9,8 @@ import dev.thalweg.json.ProtocolException;
 import java.util.Objects;
 
 /** Makes the pending operations of an earlier container pending in another one. */
-final class Restoring {
-    private Restoring() {}
+final class StashedEdits {
+    private StashedEdits() {}
 
     /**
      * Applies and submits an edit, or the creation of a channel or data store. The container must show the state for

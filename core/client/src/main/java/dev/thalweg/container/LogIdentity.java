@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Histories never join again after they have parted, so it suffices to compare the last processed message. A container
  * that has processed none compares the summary that it began with.
  */
-final class History {
+final class LogIdentity {
     /**
      * For how long a response of the service vouches for the next request, in milliseconds. Without it, opening a
      * document and reading consecutive pages would take additional requests.
@@ -36,7 +36,7 @@ final class History {
     private @Nullable SequencedMessage last;
     private double confirmedUntil;
 
-    History(Timers timers, DocumentMetadata metadata) {
+    LogIdentity(Timers timers, DocumentMetadata metadata) {
         this.timers = timers;
         this.metadata = metadata;
     }

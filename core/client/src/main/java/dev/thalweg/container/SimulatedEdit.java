@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A container whose operations are collected instead of sent. */
-final class ContainerDraft implements Draft, Ids {
+final class SimulatedEdit implements Draft, Ids {
     /* It differs from that of replicas, which would take the edits of trees for their own. */
     private static final String SESSION = "d7af7000-0000-4000-8000-000000000000";
 
@@ -19,7 +19,7 @@ final class ContainerDraft implements Draft, Ids {
     private int minimum;
     private @Nullable String nextId;
 
-    ContainerDraft(String documentId, StoredSummary summary, ChannelTypes types) throws ProtocolException {
+    SimulatedEdit(String documentId, StoredSummary summary, ChannelTypes types) throws ProtocolException {
         Unconnected surroundings = new Unconnected(documentId);
         container = Loader.read(new ContainerServices(surroundings, surroundings, this, types,
                 ContainerOptions.DEFAULT, ContainerServices.WRITER), ContainerSchema.builder().build(), summary);
