@@ -96,6 +96,7 @@ const sidebar = [
   ]),
   section("Reference", [
     section("APIs", [
+      page("API status", "api-status"),
       javadoc,
       page("JavaScript API", "javascript-api"),
       page("JavaScript API: full", "javascript-api-full"),

@@ -13,6 +13,7 @@ const PAGES = {
   benchmarks: "tools/bench/README.md",
   deep: "tools/testkit/README.md",
   demo: "web/README.md",
+  samples: "samples/README.md",
   ...Object.fromEntries(readdirSync(join(ROOT, "samples"))
     .filter((sample) => existsSync(join(ROOT, "samples", sample, "README.md")))
     .map((sample) => [`sample-${sample}`, `samples/${sample}/README.md`])),

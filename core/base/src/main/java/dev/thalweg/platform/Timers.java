@@ -10,7 +10,7 @@ public interface Timers {
 
     /**
      * Runs a task when the current one has ended, before other tasks that are waiting. By default, it is scheduled without a
-     * delay, so it runs after them.
+     * delay, so it runs after them. Not API: it is public only for other packages of Thalweg.
      */
     default void afterTurn(Runnable task) {
         schedule(0, task);

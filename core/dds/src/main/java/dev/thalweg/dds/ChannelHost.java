@@ -20,7 +20,10 @@ public interface ChannelHost {
         return null;
     }
 
-    /** Returns the id of the document, for messages, or null if it has none yet. By default, returns null. */
+    /**
+     * Returns the id of the document, for messages, or null if it has none yet. By default, returns null. Not API: it is
+     * public only for other packages of Thalweg.
+     */
     default @Nullable String documentId() {
         return null;
     }

@@ -149,7 +149,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return kernel.newIdentifier();
     }
 
-    /** {@inheritDoc} Notifies listeners of the messages that were applied before. */
+    /** {@inheritDoc} Notifies listeners of the messages that were applied before. Not API. */
     @Override
     protected void closed(String reason) {
         events.afterMessages();
