@@ -243,11 +243,11 @@ test("texts behind handles share one map, which may have other values", async (t
     assert.throws(() => new Comments({ container, text: cards, user }), /SharedMap as its initial object "comments"/);
     await service.settled();
 
-    const other = await service.client("bob").open("board", schema);
+    const other = await service.client("bob", { scopes: ["doc:read"] }).open("board", schema);
     const text = other.resolve(other.initialObjects.cards.entries().find(([key]) => key !== "two")[1]).object;
     const reader = new Comments({ container: other, text, part: "notes" });
     assert.deepEqual([reader.range(id), reader.canComment], [{ from: 42, to: 45 }, false]);
-    assert.throws(() => reader.resolve(id), /need the option user/);
+    assert.throws(() => reader.resolve(id), /may not edit "notes"/);
     notes.clear();
     await service.settled();
     assert.deepEqual(reader.threads(), []);

@@ -3,11 +3,14 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setBlockType, splitBlock, toggleMark } from "@tiptap/pm/commands";
+import { Comments } from "thalweg/comments";
+import { ThalwegClient } from "thalweg/full";
 import { readDocument } from "thalweg/prosemirror";
+import { Suggestions } from "thalweg/suggestions";
 import { checksumOf } from "./node_modules/thalweg/suggestions/checksum.js";
 import { bold, doc, h, p, schema } from "./documents.mjs";
 import { assertDocument } from "./replicas.mjs";
-import { openSuggested } from "./suggested.mjs";
+import { openSuggested, SCHEMA } from "./suggested.mjs";
 
 const MENU = doc("Soup of the day", "Plum tart");
 const FIXTURES = JSON.parse(readFileSync(new URL("../../integrations/richtext/src/test/resources/suggestions.json", import.meta.url)));
@@ -50,4 +53,44 @@ test("a text can be exported as if all were accepted", async (t) => {
     await settle();
     assertDocument(readDocument(ada.text, schema, { accepted: true }), doc(h(2, "Soup of the day"), p("Pear ", bold("tart"))));
     assertDocument(readDocument(ada.text, schema), MENU);
+});
+
+for (const [name, words] of [["format", (editor) => editor.at("|Plum|")], ["insertion", (editor) => editor.at("|Plum|").type("Pear").at("|Pear|")]]) {
+    test(`an offline acceptance does not take a link that the author of the ${name} has changed`, async (t) => {
+        const { ada, reviewer, exchange, settle } = await open(t);
+        const link = (href) => reviewer.edit((tr) => tr.addMark(tr.selection.from, tr.selection.to, marks.link.create({ href })));
+        words(reviewer);
+        link("/a");
+        await settle();
+        ada.container.disconnect();
+        ada.suggestions.acceptAll();
+        link("/b");
+        ada.container.connect();
+        await exchange(1);
+        await settle(["ada: The suggestion was decided or changed in the meantime"]);
+        assertDocument(readDocument(ada.text, schema), MENU);
+        // An edit elsewhere does not matter.
+        ada.suggestions.acceptAll();
+        reviewer.at("day|").type("!");
+        await exchange(1);
+        await settle();
+        assert.match(JSON.stringify(readDocument(ada.text, schema)), /"href":"\/b"/);
+    });
+}
+
+test("the author is the user of the token", async (t) => {
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    const rex = { id: "rex", name: "Rex Miller" };
+    await service.client("ada").open("text", SCHEMA, { initialize: ({ text }) => text.insertText(0, "Plum tart") });
+    const container = await service.client(rex, { scopes: ["doc:read", "part:suggest:text", "part:write:comments"] }).open("text", SCHEMA);
+    const { text } = container.initialObjects;
+    assert.deepEqual(container.user, rex);
+    for (const [at, user] of [[9, undefined], [0, { id: "rex", name: "Rex Miler" }]]) {
+        const [suggestions, comments] = [new Suggestions({ container, text, user }), new Comments({ container, text, user })];
+        const id = suggestions.suggest([{ retain: at }, { insert: "Fig" }]);
+        suggestions.comment(id, comments, "Better?");
+        await container.synced();
+        assert.deepEqual([suggestions.list().find((each) => each.id === id).author, suggestions.thread(id, comments).comments[0].author], [rex, rex]);
+    }
 });

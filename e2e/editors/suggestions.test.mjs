@@ -227,7 +227,9 @@ test("wrong arguments are refused, and change nothing", async (t) => {
     ]) {
         assert.throws(wrong, { code: "argument" });
     }
-    assert.throws(() => (new Suggestions({ container, text }).suggesting = true), { code: "state" });
+    // A document from the store of an earlier release does not know its user until it connects.
+    const unknown = { user: {}, initialObjects: container.initialObjects, canEdit: () => true };
+    assert.throws(() => (new Suggestions({ container: unknown, text }).suggesting = true), { code: "state" });
     assertDocument(readDocument(text, schema, { withSuggestions: true }), MENU);
 });
 

@@ -15,7 +15,7 @@ const MAX_SUGGESTED = 1000;
 export interface CommentedContainer {
     readonly initialObjects: object;
     readonly disposed: boolean;
-    readonly user?: { readonly id: string; readonly name: string } | undefined;
+    readonly user?: { readonly [name: string]: unknown };
     canEdit(part: string): boolean;
     edit(edits: () => void): void;
     onReadOnlyChanged(listener: () => void): () => void;
@@ -80,7 +80,7 @@ export class Anchors {
 
     /* What `canComment` depends on. The user of a document from a store may be unknown until it connects. */
     get #right(): string {
-        return `${this.writable} ${this.container.user !== undefined}`;
+        return `${this.writable} ${this.container.user?.id !== undefined}`;
     }
 
     get characters(): Characters {

@@ -13,6 +13,8 @@ export const addersOf = new WeakMap<object, (range: TextRange, body: string, pre
  *
  * @param given the option `user`. It keeps its name if the token is another user's, or has no name but the id
  */
-export function authorIn({ user }: { readonly user?: Author | undefined }, given: Author | undefined): Author | undefined {
+export function authorIn(container: { readonly user?: { readonly [name: string]: unknown } }, given?: Author): Author | undefined {
+    const { id, name } = container.user ?? {};
+    const user = typeof id === "string" && id !== "" ? { id, name: typeof name === "string" ? name : id } : undefined;
     return !given || (user?.id === given.id && user.name !== user.id) ? user : given;
 }

@@ -25,7 +25,7 @@ export type { Author, SuggestedFormat, SuggestedNode, Suggestion, TextRange };
 export interface SuggestedContainer {
     readonly initialObjects: object;
     readonly disposed: boolean;
-    readonly user?: Author | undefined;
+    readonly user?: { readonly [name: string]: unknown };
     canEdit(part: string): boolean;
     canSuggest(part: string): boolean;
     edit(edits: () => void): void;
