@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -57,12 +57,11 @@ class UnsentWorkIT {
     private Page page;
 
     @BeforeEach
-    void start(@TempDir Path profile) throws Exception {
-        pages = StaticServer.of(ROOT.resolve("web/target"));
+    void start(@TempDir Path profile, @TempDir Path site) throws Exception {
+        Files.createSymbolicLink(site.resolve("module"), ROOT.resolve("web/target/module"));
+        Files.writeString(site.resolve("page.html"), PAGE.formatted(browser.server().address(""), UUID.randomUUID()));
+        pages = StaticServer.of(site);
         context = browser.withProfile(profile);
-        String html = PAGE.formatted(browser.server().address(""), UUID.randomUUID());
-        context.route("**/page.html",
-                route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(html)));
         page = context.newPage();
         visit();
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import static dev.thalweg.testkit.async.Futures.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -138,9 +138,5 @@ class ThrownValuesTest {
 
     private static Throwable failure(CompletableFuture<?> future) throws Exception {
         return get(future.handle((result, failure) -> failure));
-    }
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(60, TimeUnit.SECONDS);
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,7 +53,7 @@ class HistoryLimitsTest {
                 holding(new MemoryStore()));
         client = ThalwegClient.at(ServiceEndpoint.at(server.address(), "tinylicious"),
                 ISSUER.provider(USER, Scopes.ALL));
-        diary = get(client.open("diary", TYPE, text -> text.insertText(0, "Rain")));
+        diary = join(client.open("diary", TYPE, text -> text.insertText(0, "Rain")));
         type(" all day");
     }
 
@@ -84,7 +85,7 @@ class HistoryLimitsTest {
 
     private void type(String words) {
         diary.edit(text -> text.insertText(text.getLength(), words));
-        get(diary.synced());
+        join(diary.synced());
     }
 
     /* Clients would repeat a request after 503. */
@@ -107,7 +108,7 @@ class HistoryLimitsTest {
     }
 
     private String stored() {
-        return get(client.read("diary", TYPE, SharedString::getText));
+        return join(client.read("diary", TYPE, SharedString::getText));
     }
 
     @Test
@@ -115,11 +116,11 @@ class HistoryLimitsTest {
         List<CompletableFuture<HttpResponse<String>>> requests = longRequests();
         type(", then sun");
         assertThat(stored()).isEqualTo("Rain all day, then sun");
-        assertThat(get(client.history("diary")).periods()).isNotEmpty();
+        assertThat(join(client.history("diary")).periods()).isNotEmpty();
         assertThat(requests).noneMatch(CompletableFuture::isDone);
 
         released.complete(true);
-        assertThat(requests).allMatch(request -> get(request).statusCode() == 200);
+        assertThat(requests).allMatch(request -> join(request).statusCode() == 200);
         assertThat(stored()).isEqualTo("Rain");
     }
 
@@ -127,7 +128,7 @@ class HistoryLimitsTest {
     void aFailureOfTheStoreEndsARestore() {
         List<CompletableFuture<HttpResponse<String>>> requests = longRequests();
         released.complete(false);
-        assertThat(requests).allMatch(request -> get(request).statusCode() == 500);
+        assertThat(requests).allMatch(request -> join(request).statusCode() == 500);
         assertThat(stored()).isEqualTo("Rain all day");
     }
 
@@ -136,15 +137,11 @@ class HistoryLimitsTest {
     void afterTwentySecondsChangesFailAndARestoreGoesByContent() {
         List<CompletableFuture<HttpResponse<String>>> requests = longRequests();
         released.completeOnTimeout(true, 20_100, TimeUnit.MILLISECONDS);
-        HttpResponse<String> changes = get(requests.getFirst());
+        HttpResponse<String> changes = join(requests.getFirst());
         assertThat(changes.statusCode()).isEqualTo(503);
         assertThat(changes.body()).contains("within 20 s");
         assertThat(changes.headers().firstValue("retry-after")).isPresent();
-        assertThat(get(requests.getLast()).body()).contains("text: ", "could not be read in time");
+        assertThat(join(requests.getLast()).body()).contains("text: ", "could not be read in time");
         assertThat(stored()).isEqualTo("Rain");
-    }
-
-    private static <T> T get(CompletableFuture<T> future) {
-        return future.copy().orTimeout(1, TimeUnit.MINUTES).join();
     }
 }

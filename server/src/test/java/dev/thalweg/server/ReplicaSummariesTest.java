@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -40,9 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,7 +103,7 @@ class ReplicaSummariesTest {
         assertThat(latest().commit().parents()).containsExactly(report.handle());
         Container ben = open();
         assertThat(text(ben)).isEqualTo("y" + "x".repeat(40));
-        assertThat(get(machine.call(() -> map(ben).get("dish")))).isEqualTo(JsonValue.of("soup"));
+        assertThat(join(machine.call(() -> map(ben).get("dish")))).isEqualTo(JsonValue.of("soup"));
     }
 
     @ParameterizedTest
@@ -117,7 +116,7 @@ class ReplicaSummariesTest {
         type(open(services().withSummaries(FallbackSummaries.DEFAULT)), "a");
         Container cy = open(services().withSummaries(EAGER));
         List<String> acknowledged = new CopyOnWriteArrayList<>();
-        get(machine.run(() -> cy.subscribe(event -> {
+        join(machine.run(() -> cy.subscribe(event -> {
             if (event instanceof ContainerEvent.SummaryAcknowledged summary) {
                 acknowledged.add(summary.handle());
             }
@@ -138,11 +137,11 @@ class ReplicaSummariesTest {
 
         // With that summary, the service can continue until the structure is edited again.
         Container ben = open();
-        get(machine.run(ada::dispose));
+        join(machine.run(ada::dispose));
         type(ben, "x");
         summarizeInService();
         Container cy = open();
-        assertThat(get(machine.call(() -> cy.object("foreign", FOREIGN).value()))).isEqualTo(100);
+        assertThat(join(machine.call(() -> cy.object("foreign", FOREIGN).value()))).isEqualTo(100);
         assertThat(text(cy)).isEqualTo("x");
     }
 
@@ -165,7 +164,7 @@ class ReplicaSummariesTest {
         edit(ada, () -> ada.object("text", SharedString.TYPE).removeText(0, 8));
         summarizeInService();
 
-        get(machine.run(ada::dispose));
+        join(machine.run(ada::dispose));
         until(() -> !contents().contains("salary"));
         assertThat(contents()).contains("kept");
     }
@@ -173,7 +172,7 @@ class ReplicaSummariesTest {
     @Test
     void aSummaryThatDoesNotLeadToTheContentOfTheReplicaIsRejected() throws Exception {
         Container ada = create(services());
-        Handle photo = get(machine.<Handle>ask(outcome -> ada.uploadBlob(new byte[] {1}, outcome)));
+        Handle photo = join(machine.<Handle>ask(outcome -> ada.uploadBlob(new byte[] {1}, outcome)));
         edit(ada, () -> map(ada).set("dish", JsonValue.of("soup")));
         edit(ada, () -> map(ada).set("photo", photo.toJson()));
         type(ada, "noon");
@@ -255,11 +254,11 @@ class ReplicaSummariesTest {
         control().start(new SummaryControl.Times(1, 1000, HOUR));
         Container ada = create(services());
         edit(ada, () -> ada.object("foreign", FOREIGN).increment(1));
-        get(machine.run(ada::dispose));
+        join(machine.run(ada::dispose));
         until(() -> control().waiting().containsKey(KEY));
 
         store.delete(KEY);
-        get(server.disconnect(KEY, "deleted"));
+        join(server.disconnect(KEY, "deleted"));
         assertThat(control().waiting()).isEmpty();
     }
 
@@ -281,18 +280,18 @@ class ReplicaSummariesTest {
     }
 
     private String contents() {
-        return get(machine.<DocumentService.StoredSummary>ask(
+        return join(machine.<DocumentService.StoredSummary>ask(
                 outcome -> services().service().open("lunch").latestSummary(outcome))).tree().toString();
     }
 
     private void summarizeInService() throws Exception {
         String before = latest().id();
-        assertThat(get(server.run(KEY, OpenDocument::summarize))).isInstanceOf(SummaryResult.Written.class);
+        assertThat(join(server.run(KEY, OpenDocument::summarize))).isInstanceOf(SummaryResult.Written.class);
         until(() -> !latest().id().equals(before));
     }
 
     private SummaryReport summarize() {
-        return get(machine.<SummaryReport>ask(outcome -> Container.summarize(services(), "lunch", outcome)));
+        return join(machine.<SummaryReport>ask(outcome -> Container.summarize(services(), "lunch", outcome)));
     }
 
     /* Its requests are recorded, and its summaries pass through `fault`. */
@@ -322,9 +321,9 @@ class ReplicaSummariesTest {
     }
 
     private Container create(ContainerServices services) {
-        Container container = get(machine.call(() -> Container.create(services, SCHEMA)));
-        get(machine.<String>ask(outcome -> container.attach("lunch", outcome)));
-        until(() -> get(machine.call(container::connectionState)) == ConnectionState.CONNECTED);
+        Container container = join(machine.call(() -> Container.create(services, SCHEMA)));
+        join(machine.<String>ask(outcome -> container.attach("lunch", outcome)));
+        until(() -> join(machine.call(container::connectionState)) == ConnectionState.CONNECTED);
         return container;
     }
 
@@ -333,12 +332,12 @@ class ReplicaSummariesTest {
     }
 
     private Container open(ContainerServices services) {
-        return get(machine.<Container>ask(outcome -> Container.load(services, "lunch", SCHEMA, outcome)));
+        return join(machine.<Container>ask(outcome -> Container.load(services, "lunch", SCHEMA, outcome)));
     }
 
     private void edit(Container container, Runnable edit) {
-        get(machine.run(edit));
-        until(() -> !get(machine.call(container::dirty)));
+        join(machine.run(edit));
+        until(() -> !join(machine.call(container::dirty)));
     }
 
     private void type(Container container, String text) {
@@ -346,7 +345,7 @@ class ReplicaSummariesTest {
     }
 
     private String text(Container container) {
-        return get(machine.call(() -> container.object("text", SharedString.TYPE).getText()));
+        return join(machine.call(() -> container.object("text", SharedString.TYPE).getText()));
     }
 
     private static SharedMap map(Container container) {
@@ -355,7 +354,7 @@ class ReplicaSummariesTest {
 
     /* Returns the path of an initial object in a summary. */
     private String path(Container container, String key) {
-        return get(machine.call(() -> container.path(container.initialObjects().get(key))))
+        return join(machine.call(() -> container.path(container.initialObjects().get(key))))
                 .replace("/", "/.channels/").substring(1);
     }
 
@@ -379,9 +378,5 @@ class ReplicaSummariesTest {
     private static void until(Callable<Boolean> condition) {
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2)).until(condition);
-    }
-
-    private static <T> T get(CompletableFuture<T> future) {
-        return future.orTimeout(1, TimeUnit.MINUTES).join();
     }
 }

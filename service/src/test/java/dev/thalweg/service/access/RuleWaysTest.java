@@ -1,5 +1,6 @@
 package dev.thalweg.service.access;
 
+import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -70,7 +71,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -172,7 +172,7 @@ class RuleWaysTest {
                 })),
                 way("undo", "permanent", document(document -> {
                     document.edit(form -> form.open().set("permanent", JsonValue.of(1)));
-                    get(document.synced());
+                    join(document.synced());
                     document.undo();
                 })),
                 way("a schema change", "SCHEMA in tree", edit(form -> form.tree().upgradeSchema(schema(true)))),
@@ -186,7 +186,7 @@ class RuleWaysTest {
                     document.edit(form -> made.add(form.objects().create(SharedString.TYPE)));
                     document.edit(form -> made.get(0).insertText(0, "forbid"));
                     document.edit(form -> made.get(0).insertText(6, "den"));
-                    get(document.synced());
+                    join(document.synced());
                     document.edit(form -> form.open().set("k", form.objects().handle(made.get(0)).toJson()));
                 })),
                 way("a new data store", SEEN, id -> send(id, store("B", "map", MAP), set("B", "map", '"' + WORD + '"'),
@@ -207,29 +207,29 @@ class RuleWaysTest {
 
     @Test
     void aNewDocument() {
-        assertThatThrownBy(() -> get(client.open("form-new", TYPE, form -> form.open().set("k", JsonValue.of(WORD)))))
+        assertThatThrownBy(() -> join(client.open("form-new", TYPE, form -> form.open().set("k", JsonValue.of(WORD)))))
                 .hasMessageContaining(SEEN);
-        assertThatThrownBy(() -> get(client.openExisting("form-new", TYPE))).hasMessageContaining("no document");
+        assertThatThrownBy(() -> join(client.openExisting("form-new", TYPE))).hasMessageContaining("no document");
     }
 
     @Test
     void aCopy() {
-        get(client.open("unruled", TYPE, form -> form.open().set("k", JsonValue.of(WORD)))).close();
-        String version = get(client.versions("unruled")).get(0).id();
-        assertThatThrownBy(() -> get(client.copy("unruled", version, "form-copy"))).hasMessageContaining(SEEN);
-        assertThat(get(client.copy("unruled", version, "also-unruled"))).isEqualTo("also-unruled");
+        join(client.open("unruled", TYPE, form -> form.open().set("k", JsonValue.of(WORD)))).close();
+        String version = join(client.versions("unruled")).get(0).id();
+        assertThatThrownBy(() -> join(client.copy("unruled", version, "form-copy"))).hasMessageContaining(SEEN);
+        assertThat(join(client.copy("unruled", version, "also-unruled"))).isEqualTo("also-unruled");
     }
 
     @Test
     void aNewDocumentThatCannotBeRead() {
-        assertThatThrownBy(() -> get(platform.<String>ask(outcome -> sockets().create("form-unreadable",
+        assertThatThrownBy(() -> join(platform.<String>ask(outcome -> sockets().create("form-unreadable",
                 new SummaryBuilder().text("note", WORD).build(), outcome))))
                 .hasMessageContaining("the document cannot be checked");
     }
 
     @Test
     void aNewDocumentWhoseRuleThrows() {
-        assertThatThrownBy(() -> get(platform.<String>ask(outcome -> Container.create(new ContainerServices(sockets(),
+        assertThatThrownBy(() -> join(platform.<String>ask(outcome -> Container.create(new ContainerServices(sockets(),
                 platform.platform().timers(), platform.platform().ids(), ChannelTypes.of(),
                 ContainerOptions.DEFAULT, ContainerServices.WRITER), TYPE.schema())
                 .attach("failing", outcome)))).hasMessageContaining("could not be checked");
@@ -239,7 +239,7 @@ class RuleWaysTest {
     void aSummaryOfAClient() throws Exception {
         String id = create();
         assertThat(proposeSummary(id, ContainerServices.SUMMARIZER)).contains("summaryAck");
-        assertThat(get(platform.<StoredSummary>ask(sockets().open(id)::latestSummary)).tree().toString())
+        assertThat(join(platform.<StoredSummary>ask(sockets().open(id)::latestSummary)).tree().toString())
                 .contains("_C").doesNotContain(WORD);
     }
 
@@ -251,8 +251,8 @@ class RuleWaysTest {
 
     private static String proposeSummary(String id, Client as) {
         Raw raw = new Raw(sockets(), id, as);
-        String parent = get(client.versions(id)).get(0).id();
-        String handle = get(platform.<String>ask(outcome -> sockets().open(id)
+        String parent = join(client.versions(id)).get(0).id();
+        String handle = join(platform.<String>ask(outcome -> sockets().open(id)
                 .uploadSummary(new SummaryBuilder().text("note", WORD).build(), parent, outcome)));
         raw.submit(List.of(new DocumentMessage(1, -1, MessageType.SUMMARIZE, RawJson.of(JsonObject.builder()
                 .put("handle", handle).put("head", parent).put("message", "")
@@ -268,7 +268,7 @@ class RuleWaysTest {
             attempt.make(id);
             assertThat(rejection(id)).contains(reason);
             assertThat(guarded(id)).isEqualTo(before);
-            assertThat(get(platform.<List<SequencedMessage>>ask(
+            assertThat(join(platform.<List<SequencedMessage>>ask(
                     outcome -> sockets().open(id).deltas(0, 1000, outcome))))
                     .noneMatch(message -> String.valueOf(message.contents()).contains(WORD)
                             || String.valueOf(message.contents()).contains("chunkedOp")
@@ -278,7 +278,7 @@ class RuleWaysTest {
 
     private static String create() {
         String id = "form-" + DOCUMENTS.incrementAndGet();
-        get(client.open(id, TYPE, form -> {
+        join(client.open(id, TYPE, form -> {
             form.tree().initialize(schema(false), TreeContent.of("root"));
             form.guarded().set("text", form.objects().handle(form.objects().create(SharedString.TYPE)).toJson());
         })).close();
@@ -291,7 +291,7 @@ class RuleWaysTest {
     }
 
     private static String guarded(String id) {
-        return get(client.read(id, TYPE, form -> form.guarded().snapshot() + " " + text(form).getText() + " "
+        return join(client.read(id, TYPE, form -> form.guarded().snapshot() + " " + text(form).getText() + " "
                 + form.tree().schema() + " " + form.open().get("k")));
     }
 
@@ -317,7 +317,7 @@ class RuleWaysTest {
 
     private static Attempt document(Consumer<SharedDocument<Form>> use) {
         return id -> {
-            try (SharedDocument<Form> document = get(client.openExisting(id, TYPE))) {
+            try (SharedDocument<Form> document = join(client.openExisting(id, TYPE))) {
                 use.accept(document);
                 rejection(id);
             }
@@ -419,10 +419,6 @@ class RuleWaysTest {
         return "{\"path\":\"" + name + "\",\"type\":\"Tree\",\"value\":{\"entries\":[" + entries + "]}}";
     }
 
-    private static <T> T get(CompletableFuture<T> future) {
-        return future.copy().orTimeout(1, TimeUnit.MINUTES).join();
-    }
-
     /** A connection without a container. */
     private static final class Raw implements DeltaListener {
         private final CompletableFuture<Connected> connected = new CompletableFuture<>();
@@ -430,20 +426,20 @@ class RuleWaysTest {
         private final DeltaConnection connection;
 
         Raw(ServiceFactory service, String id, Client as) {
-            connection = get(platform
+            connection = join(platform
                     .call(() -> service.open(id).connect(new ConnectionRequest(as, ConnectionMode.WRITE, false),
                             this)));
-            get(connected);
+            join(connected);
         }
 
         void submit(List<DocumentMessage> batch) {
-            get(platform.run(() -> connection.submit(batch)));
+            join(platform.run(() -> connection.submit(batch)));
         }
 
         /** Returns the first nack, operation or response to a summary, and disconnects. */
         String answer() {
-            String text = get(answer);
-            get(platform.run(connection::close));
+            String text = join(answer);
+            join(platform.run(connection::close));
             return text;
         }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.service.retention;
 
+import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,8 +31,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,10 +47,6 @@ class RestoreRemovedTest {
 
     private static SharedMap plan(Container container) {
         return container.object("plan", SharedMap.TYPE);
-    }
-
-    private static <T> T get(CompletableFuture<T> future) {
-        return future.copy().orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     @Test
@@ -72,35 +67,35 @@ class RestoreRemovedTest {
         JsonObject named;
         try (EmbeddedService service = builders.get().collectAfter(Duration.ofSeconds(1)).start();
                 ThalwegClient ada = service.client("ada")) {
-            SharedDocument<Container> trip = get(ada.open("trip", TYPE));
-            photo = get(trip.uploadBlob(PHOTO));
+            SharedDocument<Container> trip = join(ada.open("trip", TYPE));
+            photo = join(trip.uploadBlob(PHOTO));
             trip.edit(container -> fill(container, photo));
-            get(trip.synced());
+            join(trip.synced());
             named = trip.read(RestoreRemovedTest::content);
             Handle notes = trip.read(container -> Handle.read(plan(container).get("notes")));
-            version = get(ada.saveVersion("trip", "Draft", trip.sequenceNumber()));
+            version = join(ada.saveVersion("trip", "Draft", trip.sequenceNumber()));
             trip.edit(container -> plan(container).clear());
-            get(trip.synced());
+            join(trip.synced());
             trip.edit(container -> plan(container).set("later", JsonValue.of(true)));
-            get(trip.synced());
+            join(trip.synced());
             trip.close();
             await().atMost(Duration.ofMinutes(1)).until(
-                    () -> get(ada.read("trip", TYPE, container -> container.resolve(notes) instanceof Resolved.Missing
+                    () -> join(ada.read("trip", TYPE, container -> container.resolve(notes) instanceof Resolved.Missing
                             && container.resolve(photo) instanceof Resolved.Missing)));
         }
         try (EmbeddedService service = builders.get().start(); ThalwegClient ada = service.client("ada")) {
             var unused = new DocumentCleaner((ManagedStore) service.server().replicas().store(), Duration.ofDays(1),
                     new Pause()).clean(new DocumentKey("acme", "trip"), System.currentTimeMillis() + 1e10);
-            assertThatThrownBy(() -> get(ada.restore("trip", version.sequenceNumber() + 1)))
+            assertThatThrownBy(() -> join(ada.restore("trip", version.sequenceNumber() + 1)))
                     .hasMessageContaining("has been deleted");
-            assertThat(get(ada.restore("trip", version.sequenceNumber())).omitted()).isEmpty();
-            SharedDocument<Container> trip = get(ada.open("trip", TYPE));
+            assertThat(join(ada.restore("trip", version.sequenceNumber())).omitted()).isEmpty();
+            SharedDocument<Container> trip = join(ada.open("trip", TYPE));
             assertThat(trip.<JsonObject>read(RestoreRemovedTest::content)).isEqualTo(named);
-            assertThat(get(trip.readBlob(photo))).isEqualTo(PHOTO);
+            assertThat(join(trip.readBlob(photo))).isEqualTo(PHOTO);
 
             int restored = trip.sequenceNumber();
-            int repeated = get(ada.restore("trip", version.sequenceNumber())).sequenceNumber();
-            assertThat(get(ada.changes("trip", restored, repeated))).as("a repetition").isEmpty();
+            int repeated = join(ada.restore("trip", version.sequenceNumber())).sequenceNumber();
+            assertThat(join(ada.changes("trip", restored, repeated))).as("a repetition").isEmpty();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.service.retention;
 
+import static dev.thalweg.testkit.async.Futures.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -32,8 +33,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,10 +59,6 @@ class TreesAndMatricesTest {
     private ThalwegServer server;
     private ThalwegClient client;
     private SharedDocument<Plan> ferry;
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(60, TimeUnit.SECONDS);
-    }
 
     @BeforeEach
     void start() throws Exception {

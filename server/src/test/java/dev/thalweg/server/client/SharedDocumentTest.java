@@ -1,4 +1,4 @@
-package dev.thalweg.stub;
+package dev.thalweg.server.client;
 
 import static dev.thalweg.testkit.async.Futures.get;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,6 @@
-package dev.thalweg.stub;
+package dev.thalweg.server.client;
 
+import static dev.thalweg.testkit.async.Futures.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,10 +57,6 @@ class TextStoreTest {
         ThalwegClient client = ThalwegClient.at(server.address(), new InsecureTokenProvider("12345", "Ada"));
         opened.add(client);
         return client;
-    }
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(60, TimeUnit.SECONDS);
     }
 
     private static void assertFails(CompletableFuture<?> future, int code) {

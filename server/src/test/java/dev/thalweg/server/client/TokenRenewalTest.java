@@ -1,4 +1,4 @@
-package dev.thalweg.stub;
+package dev.thalweg.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

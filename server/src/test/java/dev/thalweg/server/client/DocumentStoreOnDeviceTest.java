@@ -1,5 +1,6 @@
-package dev.thalweg.stub;
+package dev.thalweg.server.client;
 
+import static dev.thalweg.testkit.async.Futures.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,10 +95,6 @@ class DocumentStoreOnDeviceTest {
         ThalwegClient client = ThalwegClient.at(server.address(), tokens);
         opened.add(client);
         return client;
-    }
-
-    private static <T> T get(CompletableFuture<T> future) throws Exception {
-        return future.get(60, TimeUnit.SECONDS);
     }
 
     private static void assertFails(CompletableFuture<?> future, int code) {
