@@ -24,6 +24,9 @@ public final class SocketIoServiceFactory implements ServiceFactory {
     private final ServiceEndpoint endpoint;
     private final TokenProvider tokens;
     private final DriverOptions options;
+    /* The last new document, which is usable before its own token has come, and the user who has created it. */
+    private String created = "";
+    private JsonObject creator = JsonObject.EMPTY;
 
     /** Creates a factory with {@link DriverOptions#DEFAULT}. */
     public SocketIoServiceFactory(Platform platform, ServiceEndpoint endpoint, TokenProvider tokens) {
@@ -41,9 +44,9 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        RestClient rest = new RestClient(platform.http(), endpoint.tenant(), new Tokens(
-                (request, token) -> creationToken(request, documentId, token), platform.timers(), endpoint.tenant(),
-                ""));
+        Tokens creation = new Tokens((request, token) -> creationToken(request, documentId, token), platform.timers(),
+                endpoint.tenant(), "");
+        RestClient rest = new RestClient(platform.http(), endpoint.tenant(), creation);
         JsonObject.Builder body = JsonObject.builder();
         if (!documentId.isEmpty()) {
             body.put("id", documentId);
@@ -51,8 +54,11 @@ public final class SocketIoServiceFactory implements ServiceFactory {
         body.put("summary", WholeSummary.toJson(summary)).put("sequenceNumber", 0)
                 .put("values", JsonArray.of(codeProposal())).put("enableDiscovery", false).put("generateToken", false)
                 .put("isEphemeralContainer", false).put("enableAnyBinaryBlobOnFirstSummary", true);
-        rest.post(Authorization.ORDERER, endpoint.documents(), body.build(), SocketIoServiceFactory::createdId,
-                outcome);
+        rest.post(Authorization.ORDERER, endpoint.documents(), body.build(), answer -> {
+            created = createdId(answer);
+            creator = creation.user();
+            return created;
+        }, outcome);
     }
 
     /*
@@ -79,7 +85,12 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
     @Override
     public DocumentService open(String documentId) {
-        return new SocketIoDocumentService(platform, endpoint, options, tokens(documentId), documentId);
+        Tokens own = tokens(documentId);
+        if (documentId.equals(created)) {
+            own.firstUser = creator;
+            created = "";
+        }
+        return new SocketIoDocumentService(platform, endpoint, options, own, documentId);
     }
 
     /**

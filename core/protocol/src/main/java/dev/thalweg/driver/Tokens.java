@@ -35,6 +35,8 @@ public final class Tokens {
     private int requests;
     /* New tokens in a row that the service has refused with 403. */
     private int forbidden;
+    /** The user until there is a token. */
+    JsonObject firstUser = JsonObject.EMPTY;
 
     /** Creates an empty cache. */
     public Tokens(TokenProvider provider, Timers timers, String tenant, String documentId) {
@@ -82,10 +84,10 @@ public final class Tokens {
         }
     }
 
-    /** Returns the user claim of the last token, or an empty object. */
+    /** Returns the user claim of the last token, or {@link #firstUser}. */
     JsonObject user() {
         JsonObject claims = token == null ? null : claims(token);
-        return claims != null && claims.get("user") instanceof JsonObject user ? user : JsonObject.EMPTY;
+        return claims != null && claims.get("user") instanceof JsonObject user ? user : firstUser;
     }
 
     /** Records that the service has refused a new token with 403, and returns whether another one is worth trying. */
