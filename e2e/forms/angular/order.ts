@@ -1,5 +1,6 @@
 import { Component, Directive, effect, ElementRef, inject, input, viewChild } from "@angular/core";
 import { injectDocument, injectForm, injectStatus, injectTree, injectValue, provideThalweg } from "thalweg/angular";
+import { ThalwegField } from "thalweg/angular/forms";
 import type { Container } from "thalweg/full";
 import { client, id, newLine } from "./target/client";
 import { configurations, schema, type Line } from "./target/schema";
@@ -15,12 +16,12 @@ export class LineRow {
 }
 
 @Component({
-    imports: [LineRow],
+    imports: [LineRow, ThalwegField],
     providers: [provideThalweg(client)],
     template: `
         @if (order(); as order) {
             <form #form>
-                <label>Title <input name="title" required></label>
+                <label>Title <input name="title" required data-unbound [thalwegField]="{ container: container()!, value: order, name: 'title' }"></label>
                 <label>Budget <input name="budget"></label>
                 <label>Due <input name="due" type="date"></label>
                 <label><input name="urgent" type="checkbox"> Urgent</label>

@@ -120,7 +120,7 @@ export class Form extends Scope {
                 // Other custom elements, such as icons, have names as well.
                 const isControl = () => element.localName === "input" || "formAssociated" in element.constructor || element.matches("[role=combobox], [role=radiogroup]");
                 this.#warn(element.getAttribute("data-name") ?? element.getAttribute("name")!, element,
-                    () => isControl() && "it belongs to a component library. Bind it with useField");
+                    () => isControl() && "it belongs to a component library. Bind it with useField or thalwegField");
             }
         }
         for (const [name, field] of this.#fields) {

@@ -345,6 +345,153 @@ class FormsIT {
     }
 
     @Test
+    void onlyAMovedRowMoves() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        // The rule would reject so many rows.
+        ada.evaluate("""
+                async () => {
+                    bind(await openDraft());
+                    order.lines.push(...Array.from({ length: 1999 }, (_, i) => ({ article: `part ${i}`, count: 1 })));
+                }""");
+        ada.locator("li:first-of-type [name=count]").selectText();
+        ada.keyboard().type("15");
+        ada.keyboard().press("ArrowLeft");
+        String move = """
+                async ([gap, index]) => {
+                    let moved = 0;
+                    const observer = new MutationObserver((records) => records.forEach((each) => (moved += each.addedNodes.length)));
+                    observer.observe(document.querySelector("ul"), { childList: true });
+                    order.lines.moveToIndex(gap, index);
+                    await new Promise((done) => setTimeout(done));
+                    observer.disconnect();
+                    return moved;
+                }""";
+        for (List<Integer> places : List.of(List.of(2000, 0), List.of(0, 1999), List.of(2, 0), List.of(2000, 5),
+                List.of(0, 1998), List.of(1000, 2))) {
+            assertEquals(1, ada.evaluate(move, places), places.toString());
+        }
+        assertEquals(1, ada.evaluate("order.lines[999].count"));
+        ada.keyboard().type("2");
+        ada.keyboard().press("Enter");
+        assertEquals(List.of("saw", 125), ada.evaluate("[order.lines[999].article, order.lines[999].count]"));
+        assertEquals(true, ada.evaluate("""
+                [...document.querySelectorAll("li [name=article]")].every((each, i) => each.value === order.lines[i].article)"""));
+    }
+
+    @Test
+    void aButtonWaitsForEarlierValues() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate("""
+                () => document.forms[0].insertAdjacentHTML("afterbegin",
+                    `<button type="button" data-set="priority" value="HIGH">Raise</button>`)""");
+        Locator raise = ada.getByText("Raise");
+        ada.evaluate("container.disconnect()");
+        enter(control(ada, "budget"), "9000");
+        raise.click();
+        assertThat(raise).hasAttribute("aria-busy", "true");
+        ada.evaluate("container.connect()");
+        assertThat(ada.locator("[role=alert]")).hasText(TOO_MUCH);
+        assertThat(raise).not().hasAttribute("aria-busy", "true");
+        assertEquals("LOW", ada.evaluate("order.priority"));
+
+        // The rejection of a value that was corrected since is neither shown nor an obstacle.
+        ada.evaluate("container.disconnect()");
+        enter(control(ada, "budget"), "8000");
+        enter(control(ada, "budget"), "80");
+        raise.click();
+        ada.evaluate("container.connect()");
+        awaitStored(order -> order.priority() + " " + order.budget().orElse(null), "HIGH 80");
+        assertThat(ada.locator("[role=alert]")).hasCount(0);
+    }
+
+    @Test
+    void typedValuesSurviveLocksAndPages() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        List<String> dialogs = new CopyOnWriteArrayList<>();
+        ada.onDialog(dialog -> {
+            dialogs.add(dialog.type());
+            dialog.accept();
+        });
+        type(control(ada, "budget"), "12");
+        assertThat(ada.locator("#status")).hasText("saving");
+        service.client("backend").lock(id).join();
+        assertThat(ada.locator("[role=alert]")).hasText("This cannot be edited at present.");
+        service.client("backend").unlock(id).join();
+        assertThat(control(ada, "budget")).isFocused();
+        assertThat(ada.locator("[role=alert]")).hasCount(0);
+        ada.keyboard().type("5x");
+        type(control(ada, "title"), "Left in a hurry");
+        ada.reload();
+        assertEquals(List.of("beforeunload"), dialogs);
+        awaitStored(Order::title, "Left in a hurry");
+        assertThat(control(ada, "budget")).hasValue("125x");
+        assertThat(ada.locator("[role=alert]")).hasText("This value is not saved yet. Please check it.");
+        assertEquals(List.of(), SENT);
+    }
+
+    @Test
+    void unusualControlsAndEarlyText() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate("""
+                () => {
+                    customElements.define("text-field", class extends HTMLElement { static formAssociated = true; });
+                    Object.entries({ sizes: [1], at: "08:15:30", country: "FR", city: "Ulm" })
+                        .forEach(([key, value]) => container.initialObjects.extras.set(key, value));
+                    document.body.insertAdjacentHTML("beforeend", `<form id="extras">
+                        <select name="sizes" multiple><option>1<option>2<option>3</select> <input name="at" type="time">
+                        <select name="country"><option>DE<option>FR</select> <input name="city"> <input name="street">
+                        <text-field name="custom"></text-field></form> <input form="extras" name="outside">`);
+                }""");
+        type(control(ada, "city"), "Bern");
+        type(control(ada, "street"), "Mill");
+        ada.evaluate("() => void bindForm(document.forms.extras, { value: container.initialObjects.extras, container })");
+        ada.keyboard().type(" Lane");
+        enter(control(ada, "outside"), "near");
+        control(ada, "sizes").selectOption(new String[] {"2", "3"});
+        assertEquals(List.of(List.of(2, 3), "Ulm", "Mill Lane", "near"),
+                ada.evaluate("['sizes', 'city', 'street', 'outside'].map(key => container.initialObjects.extras.get(key))"));
+        assertThat(control(ada, "city")).hasValue("Bern");
+        assertThat(control(ada, "city")).hasAttribute("aria-invalid", "true");
+        assertEquals(true, control(ada, "at").evaluate("control => control.validity.valid"));
+        control(ada, "country").evaluate("select => select.innerHTML = '<option>AT<option>DE<option>FR'");
+        assertThat(control(ada, "country")).hasValue("FR");
+        assertEquals(1, browser.console().stream().filter(line -> line.contains("control \"custom\"")).count());
+    }
+
+    @Test
+    void componentsOfAngularMaterial() throws IOException {
+        Page ada = open("material", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        Locator budget = ada.getByLabel("Budget");
+        type(control(bob, "budget"), "77");
+        assertThat(ada.locator("#editors")).hasText("Bob");
+        control(bob, "urgent").check();
+        assertThat(budget).hasValue("77");
+        assertThat(ada.getByLabel("Urgent")).isChecked();
+
+        type(budget, "5001");
+        assertThat(ada.locator("#status")).hasText("saving");
+        assertThat(control(bob, "budget")).hasAttribute(EDITOR, "Ada");
+        budget.press("Enter");
+        assertThat(ada.locator("mat-error")).hasText(TOO_MUCH);
+        assertThat(budget).hasValue("5001");
+        type(budget, "125");
+        ada.getByLabel("Urgent").uncheck();
+        ada.locator("mat-select").press("Enter");
+        ada.locator("mat-option").last().click();
+        ada.keyboard().press("Escape");
+        awaitStored(order -> List.of(order.budget(), order.urgent(), order.accepted()),
+                List.of(Optional.of(new BigDecimal("125")), false, List.of(Payment.INVOICE)));
+        assertEquals("[77, 5001, 125]", SENT.toString());
+        assertThat(ada.locator("mat-error")).hasCount(0);
+
+        service.client("backend").lock(id).join();
+        assertThat(budget).isDisabled();
+        assertThat(ada.getByLabel("Urgent")).isDisabled();
+        assertThat(ada.locator("mat-select")).isDisabled();
+    }
+
+    @Test
     void buttonsSetFieldsOfAValidForm() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate("""

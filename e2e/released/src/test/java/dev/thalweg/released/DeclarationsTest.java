@@ -32,7 +32,7 @@ class DeclarationsTest {
     private static final String PROJECT = "integrations/js";
     private static final Pattern ENTRY_POINT = Pattern
             .compile("[^/]+/(thalweg(-local|-full)?|schema|fluid-tokens|.+/index"
-                    + "|(comments|suggestions)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
+                    + "|angular/forms|(comments|suggestions)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
     private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
     private static final String SCHEMA = "schema.d.ts";
     /** The declarations that are not those of the ES modules, by the names of their copies. */
