@@ -48,8 +48,8 @@ async function removeAll() {
   await sleep(0);
 }
 
-function undoAll() {
-  while (ada.text.getLength() === 0 || ada.table.rowCount === 0) assert.ok(ada.container.undo());
+function undoAll({ container, text, table } = ada) {
+  while (!text.getText().startsWith("We") || table.rowCount === 0) assert.ok(container.undo());
 }
 
 ada.container.disconnect();
@@ -90,7 +90,7 @@ before.text.removeText(0, 3);
 before.table.removeRows(0, 1);
 await before.container.synced();
 before.container.disconnect();
-assert.ok(before.container.undo());
+undoAll(before);
 await before.container.stored();
 await before.container.close();
 await allShow("ship in 30 long days.");

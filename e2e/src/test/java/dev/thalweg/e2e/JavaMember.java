@@ -33,6 +33,9 @@ final class JavaMember<E> implements RunMember<E> {
     /** The messages that it has processed since it was loaded. */
     final List<SequencedMessage> log = new CopyOnWriteArrayList<>();
 
+    /** Called when the service refuses a batch while messages are held back. They are then no longer held back. */
+    volatile Runnable whenDeferred = () -> {};
+
     private final JvmPlatform machine;
     private final RunSubject<E> subject;
     private final ContainerSchema schema;
@@ -114,14 +117,18 @@ final class JavaMember<E> implements RunMember<E> {
     @Override
     public String resume() {
         get(machine.run(() -> {
-            held = false;
-            while (!delayed.isEmpty()) {
-                delayed.removeFirst().run();
-            }
+            release();
             container().connect();
         }));
         until(() -> container().connectionState() == ConnectionState.CONNECTED && !container().dirty());
         return get(machine.call(() -> Objects.requireNonNull(container().clientId())));
+    }
+
+    private void release() {
+        held = false;
+        while (!delayed.isEmpty()) {
+            delayed.removeFirst().run();
+        }
     }
 
     @Override
@@ -145,7 +152,11 @@ final class JavaMember<E> implements RunMember<E> {
 
     /** Waits until its log has some messages, also if it has quarantined the channel. */
     void awaitLog(int count, Predicate<SequencedMessage> matches) {
-        await(() -> log.stream().filter(matches).count() >= count, () -> failure != null);
+        awaitLog(() -> log.stream().filter(matches).count() >= count);
+    }
+
+    void awaitLog(BooleanSupplier reached) {
+        await(reached, () -> failure != null);
     }
 
     private void until(BooleanSupplier reached) {
@@ -227,6 +238,10 @@ final class JavaMember<E> implements RunMember<E> {
         public void received(String text) {
             if (held) {
                 delayed.add(() -> listener.received(text));
+                if (text.startsWith("42[\"nack\"")) {
+                    whenDeferred.run();
+                    release();
+                }
             } else {
                 listener.received(text);
             }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,8 @@ final class MixedRun<E> {
     private final int stepLimit;
     /* The steps whose summary Thalweg has postponed. */
     private final Set<Integer> postponed;
+    /* The numbers of edits after which the service has deferred an undo, so that its author has caught up. */
+    private final Set<Integer> deferred;
     private final List<Client> clients = new ArrayList<>();
     private final List<Client> editors = new ArrayList<>();
     private final Map<String, Client> byClientId = new HashMap<>();
@@ -157,11 +160,11 @@ final class MixedRun<E> {
     }
 
     MixedRun(Setting setting, Subjects<E> subjects, int seed) {
-        this(setting, subjects, seed, false, Integer.MAX_VALUE, new HashSet<>());
+        this(setting, subjects, seed, false, Integer.MAX_VALUE, new HashSet<>(), ConcurrentHashMap.newKeySet());
     }
 
     private MixedRun(Setting setting, Subjects<E> subjects, int seed, boolean alone, int stepLimit,
-            Set<Integer> postponed) {
+            Set<Integer> postponed, Set<Integer> deferred) {
         this.setting = setting;
         stock = setting.stock().client();
         this.subjects = subjects;
@@ -169,6 +172,7 @@ final class MixedRun<E> {
         this.alone = alone;
         this.stepLimit = stepLimit;
         this.postponed = postponed;
+        this.deferred = deferred;
         random = new SplittableRandom(seed);
         subject = subjects.create(seed, random);
         reference = new Client(Kind.FLUID, false);
@@ -265,7 +269,8 @@ final class MixedRun<E> {
                 note(editor, "disconnects");
                 editor.member.disconnect();
                 editor.offline = true;
-                awaitMessages(1, 0, MessageType.LEAVE, editor);
+                acting = null;
+                observer.awaitLog(() -> has(1, 0, MessageType.LEAVE, editor));
             }
         }
     }
@@ -293,10 +298,20 @@ final class MixedRun<E> {
         List<E> turn = subject.next(catchUp(editor));
         note(editor, subject.toJson(turn).toJson());
         int before = head();
-        int messages = editor.member.edit(turn);
         edits += turn.size();
+        int count = edits;
+        if (editor.member instanceof JavaMember<E> member) {
+            member.whenDeferred = () -> deferred.add(count);
+        }
+        int messages = editor.member.edit(turn);
         if (!editor.offline) {
-            awaitMessages(messages, before, MessageType.OP, editor);
+            // The client of a deferred batch leaves, and sends it again on a new connection.
+            acting = null;
+            observer.awaitLog(() -> deferred.contains(count) && !alone ? has(1, before, MessageType.LEAVE, editor)
+                    : has(messages, before, MessageType.OP, editor));
+            if (deferred.contains(count)) {
+                resume(editor);
+            }
         }
         return messages > 0;
     }
@@ -306,10 +321,9 @@ final class MixedRun<E> {
         return client.member.state(client.held || client.offline ? 0 : head());
     }
 
-    private void awaitMessages(int count, int after, MessageType type, Client sender) {
-        acting = null;
-        observer.awaitLog(count, message -> message.sequenceNumber() > after && message.type() == type
-                && message.toString().contains(sender.clientId));
+    private boolean has(int count, int after, MessageType type, Client sender) {
+        return observer.log.stream().filter(message -> message.sequenceNumber() > after && message.type() == type
+                && message.toString().contains(sender.clientId)).count() >= count;
     }
 
     private void resume(Client editor) {
@@ -464,7 +478,7 @@ final class MixedRun<E> {
         if (!readersDiffered && different.stream().allMatch(Client::misled)) {
             return result(Verdict.FLUID_DISAGREES, symptom + " after loading a summary of Fluid");
         }
-        Result repeated = new MixedRun<>(setting, subjects, seed, true, steps, postponed).play();
+        Result repeated = new MixedRun<>(setting, subjects, seed, true, steps, postponed, deferred).play();
         report.append("\nFluid's clients alone:\n").append(repeated.report());
         boolean ownAgree = clients.stream().allMatch(client -> client.kind == Kind.FLUID || client.misled()
                 || Objects.equals(client.end, ownReader.end));

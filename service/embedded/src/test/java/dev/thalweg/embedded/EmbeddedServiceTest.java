@@ -138,8 +138,12 @@ class EmbeddedServiceTest {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(SharedDocument.class.getName());
         log.setFilter(record -> !warnings.add(record.getMessage()));
-        try (EmbeddedService service = builder().inMemory()
-                .rule(EditRule.of(first, id -> true, edit -> edit.reject("Unknown part")).acceptUpgrades()).start()) {
+        EditRule<SharedMap> rule = EditRule.of(first, id -> true, edit -> {
+            if (edit.changes().stream().anyMatch(change -> !change.part().equals("fields"))) {
+                edit.reject("Unknown part");
+            }
+        }).acceptUpgrades();
+        try (EmbeddedService service = builder().inMemory().rule(rule).start()) {
             get(service.client("Grace").open("request", first)).close();
             try (SharedDocument<SharedMap> request = get(service.client("Ada").openExisting("request", next))) {
                 assertThat(request.isDirty()).isTrue();
