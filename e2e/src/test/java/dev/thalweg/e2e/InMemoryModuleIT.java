@@ -31,6 +31,12 @@ class InMemoryModuleIT {
     }
 
     @Test
+    void duplicates() throws Exception {
+        assertThat(ProcessCommand.of("node", "e2e/module/duplicates.mjs", "web/target/module/thalweg-full.js")
+                .folder(ROOT).run().lines()).containsExactly("edited", "refused");
+    }
+
+    @Test
     void rejections() throws Exception {
         assertThat(ProcessCommand.of("node", "e2e/module/decisions.mjs", "web/target/module/thalweg-full.js")
                 .folder(ROOT).run().lines()).containsExactly("synced", "turns");

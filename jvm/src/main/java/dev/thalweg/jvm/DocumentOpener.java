@@ -264,6 +264,21 @@ final class DocumentOpener {
         return ask(outcome -> versions.copy(version, newId, outcome));
     }
 
+    /** Creates a document with the latest state of another one after an edit. */
+    <T> CompletableFuture<DuplicateResult> duplicate(String idOrUrl, String newId, DocumentType<T> type,
+            Consumer<? super T> edit) {
+        DocumentVersions versions = versionsOf(idOrUrl);
+        CompletableFuture<DuplicateResult> result = platform.future();
+        return ask(result, outcome -> versions.duplicate(newId, type.schema(), copy -> {
+            try {
+                edit.accept(type.in(copy));
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+                throw e;
+            }
+        }, DocumentManager.decoding(DuplicateResult::read, outcome)));
+    }
+
     private DocumentVersions versionsOf(String idOrUrl) {
         DocumentUrl url = settings.locate(idOrUrl);
         return new DocumentVersions(services(url.endpoint()), url.documentId());

@@ -597,6 +597,21 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     /**
+     * Creates a document with the stored state of another one and its attachments, for example from a template. The new
+     * document has no history, and nothing that was removed except what the result lists.
+     *
+     * @param id    of the document, or its URL; the copy is made at the same service
+     * @param newId the id of the new document, or null to let the service choose one
+     * @param edit  changes the copy before it is created. It runs on the client's thread, and must not block
+     * @return fails with the exception of the edit, or with a {@link ServiceException}: with the code 409 if the new
+     *         document exists, and with 422 if a rule rejects it or a data type is not supported
+     */
+    public <T> CompletableFuture<DuplicateResult> duplicate(String id, @Nullable String newId, DocumentType<T> type,
+            Consumer<? super T> edit) {
+        return documents.duplicate(id, newId == null ? "" : newId, type, edit);
+    }
+
+    /**
      * Opens a text that is kept in memory only. Edits that were not sent are lost when the program ends.
      *
      * @param name of the text, or its URL, see {@link dev.thalweg.driver.DocumentUrl}

@@ -27,6 +27,12 @@ final class FullModule {
         return TextStore.persist();
     }
 
+    /** Creates a document with the stored state of another one after an edit. */
+    @JSExport
+    public static Object duplicate(JsClient client, JSObject id, JSObject schema, JSObject options) {
+        return client.duplicate(id, schema, options);
+    }
+
     /** Registers the data structures. The build replaces the export of this name by a call. */
     @JSExport
     public static void onImport() {

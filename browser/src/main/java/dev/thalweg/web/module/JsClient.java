@@ -254,6 +254,29 @@ public final class JsClient {
         }, Js::out);
     }
 
+    /** See {@link FullModule#duplicate}. It is no method in JavaScript, so that the smaller module lacks its code. */
+    JSPromise<Object> duplicate(JSObject id, JSObject schema, JSObject options) {
+        JSObject thrown = Js.object();
+        return orThrown(thrown, JsPromises.<JsonObject>start(options, outcome -> {
+            Structures.Schema wanted = new Opening(schema, options).schema;
+            String newId = Js.optionalText(Js.member(options, "id"), "id");
+            versions(id).duplicate(newId == null ? "" : newId, wanted.structures(), copy -> {
+                JsContainer made = wrap(copy, wanted);
+                edit(Js.member(options, "edit"), made.getInitialObjects(), made, thrown);
+            }, outcome);
+        }, result -> Js.out(result)));
+    }
+
+    /* What an async function removes after its first pause would be in the copy. */
+    @JSBody(params = {"edit", "objects", "container", "thrown"}, script = """
+            try {
+              var result = edit == null ? null : edit(objects, container);
+              if (result && result.then) throw Object.assign(new TypeError('edit must not be async'), {code: 'argument'});
+            } catch (error) {
+              throw thrown.value = error;
+            }""")
+    private static native void edit(JSObject edit, JSObject objects, Object container, JSObject thrown);
+
     /** Opens a point in the history of a document, read-only. */
     @JSExport
     public JSPromise<Object> openAt(JSObject id, JSObject sequenceNumber, JSObject schema, JSObject options) {

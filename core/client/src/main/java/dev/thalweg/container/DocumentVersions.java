@@ -17,6 +17,7 @@ import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The earlier versions of a document: the service keeps its summaries. */
 public final class DocumentVersions {
@@ -160,6 +161,7 @@ public final class DocumentVersions {
         open(source, ContainerSchema.builder().build(), Outcome.then(outcome, container -> {
             SummaryNode.Tree tree;
             try {
+                VersionCopy.restart(container, source.summary());
                 tree = VersionCopy.write(container, source.summary());
             } catch (ProtocolException e) {
                 outcome.failed(Failure.permanent(422, "version " + version + " of document " + documentId
@@ -169,6 +171,37 @@ public final class DocumentVersions {
                 container.dispose();
             }
             VersionCopy.addBlobs(tree, source, Outcome.then(outcome, complete -> create(newId, complete, outcome)));
+        }));
+    }
+
+    /**
+     * Creates a document with the latest state after an edit, and without what has been removed. Not API.
+     *
+     * @param newId   the id of the new document, or an empty string to let the service choose one
+     * @param outcome receives {@code id} and {@code retained}; fails like {@link #copy}
+     */
+    public void duplicate(String newId, ContainerSchema schema, Consumer<? super Container> edit,
+            Outcome<JsonObject> outcome) {
+        EarlierVersion source = new EarlierVersion(services.service().open(documentId), null);
+        open(source, schema, Outcome.then(outcome, container -> {
+            Duplication copy = null;
+            SummaryNode.Tree tree;
+            JsonObject result;
+            try {
+                copy = new Duplication(services, container, source.summary());
+                tree = copy.write(edit);
+                result = JsonObject.of("retained", JsonArray.ofStrings(RetainedContent.of(copy.result)));
+            } catch (Throwable e) {
+                outcome.failed(Failure.permanent(422, "document " + documentId + " cannot be copied: " + e.getMessage()));
+                return;
+            } finally {
+                container.dispose();
+                if (copy != null) {
+                    copy.result.dispose();
+                }
+            }
+            VersionCopy.addBlobs(tree, source, Outcome.then(outcome, complete -> create(newId, complete,
+                    Outcome.then(outcome, id -> outcome.succeeded(result.with("id", JsonValue.of(id)))))));
         }));
     }
 

@@ -107,7 +107,10 @@ final class EarlierVersion implements DocumentService {
     @Override
     public void latestSummary(Outcome<@Nullable StoredSummary> outcome) {
         if (version == null) {
-            document.latestSummary(outcome);
+            document.latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, stored -> {
+                summary = stored;
+                outcome.succeeded(stored);
+            }));
             return;
         }
         document.summary(version, Outcome.<@Nullable StoredSummary>then(outcome, stored -> {

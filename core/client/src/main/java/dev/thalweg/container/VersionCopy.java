@@ -26,13 +26,13 @@ final class VersionCopy {
     private VersionCopy() {}
 
     /**
-     * Returns the content, in which attachment blobs are represented by their ids.
+     * Lets all clients leave, and sets the sequence numbers to 0.
      *
      * @param container loaded from the summary and not used otherwise; it is changed
      * @throws ProtocolException if this program does not support a part whose sequence numbers must change, or that has
      *                           changed since the summary
      */
-    static SummaryNode.Tree write(Container container, StoredSummary stored) throws ProtocolException {
+    static void restart(Container container, StoredSummary stored) throws ProtocolException {
         String refusal = container.writer.refusal(SummaryBase.of(stored));
         if (refusal != null) {
             throw new ProtocolException(refusal);
@@ -48,6 +48,10 @@ final class VersionCopy {
         }
         container.parts.metadata.load(restarted(container.parts.metadata.value(), container.services.timers().now(),
                 container.services.ids().uuid()));
+    }
+
+    /** Returns the content after {@link #restart}, in which attachment blobs are represented by their ids. */
+    static SummaryNode.Tree write(Container container, StoredSummary stored) throws ProtocolException {
         Map<String, SummaryNode> entries = new LinkedHashMap<>(container.writer.create().entries());
         if (container.parts.blobs.changedAt() > 0) {
             entries.put(DocumentFormat.BLOBS, container.parts.blobs.write());
