@@ -46,13 +46,14 @@ export function blobUrlStore(document: Container, handle: Handle, type = "applic
     }, () => result);
 }
 
-function loadBlob(document: Container, handle: Handle, type: string, report: (result: BlobUrl) => void): () => void {
+/** Loads a blob as {@link blobUrlStore} describes, until the returned function is called. */
+export function loadBlob(document: Container, handle: Handle, type: string, report: (result: BlobUrl, bytes?: Uint8Array) => void): () => void {
     const stopped = new AbortController();
     let url: string | undefined;
     const load = () => document.readBlob(handle, stopped).then((bytes) => {
         if (!url && !stopped.signal.aborted) {
             url = URL.createObjectURL(new Blob([bytes], { type }));
-            report({ url });
+            report({ url }, bytes);
         }
     }, (error: Error) => url || stopped.signal.aborted || report({ error }));
     // A read that began before the connection may fail after it.

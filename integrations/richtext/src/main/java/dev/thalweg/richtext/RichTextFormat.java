@@ -2,11 +2,14 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +47,14 @@ public final class RichTextFormat {
     private final Format format;
     private final Schema schema;
     private final InputLimits limits;
+    private final UnaryOperator<String> addresses;
 
     private RichTextFormat(Format format, Schema schema, InputLimits limits) {
+        this(format, schema, limits, path -> path);
+    }
+
+    private RichTextFormat(Format format, Schema schema, InputLimits limits, UnaryOperator<String> addresses) {
+        this.addresses = addresses;
         this.format = format;
         this.schema = schema;
         this.limits = limits;
@@ -68,17 +77,38 @@ public final class RichTextFormat {
             }
             allowed.add(name);
         }
-        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits);
+        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses);
     }
 
     /** Returns this format without limits for the size of the input. Use it for your own exports and databases. */
     public RichTextFormat withoutSizeLimits() {
-        return new RichTextFormat(format, schema, InputLimits.NONE);
+        return new RichTextFormat(format, schema, InputLimits.NONE, addresses);
+    }
+
+    /**
+     * Returns this format with addresses of your choice for the images that are attachments. When it sets a text, the
+     * address of an image that the text has stands for that attachment again.
+     *
+     * @param urls returns a URL for a path of {@link RichTexts#attachments}. An unsafe one is left out like any other
+     */
+    public RichTextFormat withAttachmentUrls(UnaryOperator<String> urls) {
+        return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"));
+    }
+
+    /**
+     * Like {@link #withAttachmentUrls}, with data URLs that contain the images.
+     *
+     * @param bytes by path. An image keeps its path if it is missing here, or is no PNG, JPEG, GIF, WebP or AVIF
+     */
+    public RichTextFormat withAttachmentBytes(Map<String, byte[]> bytes) {
+        Map<String, String> urls = new HashMap<>();
+        bytes.forEach((path, image) -> urls.put(path, AttachedImages.embedded(path, image)));
+        return withAttachmentUrls(path -> urls.getOrDefault(path, path));
     }
 
     /** Returns a text in this format. */
     public String export(CollaborativeText text) {
-        return format.write(BlockReader.read(schema, text.contents()));
+        return format.write(BlockReader.read(schema, new AttachedImages(addresses).withAddresses(text.contents())));
     }
 
     /**
@@ -110,7 +140,8 @@ public final class RichTextFormat {
             throw new IllegalStateException("the text is read-only");
         }
         ShownText base = new ShownText(text.contents(), Editing.DIRECT);
-        List<TextEdit> contents = base.contents();
+        AttachedImages images = new AttachedImages(addresses);
+        List<TextEdit> contents = images.withAddresses(base.contents());
         List<Block> stored = BlockReader.read(schema, contents);
         Version after = read(revised, stored);
         // The format omits the same things from both versions, so they are no differences and stay stored.
@@ -118,7 +149,7 @@ public final class RichTextFormat {
         List<TextEdit> edits = EditWriter.write(contents,
                 new Revision(format, before.blocks(), after.blocks(), stored).plan());
         if (!edits.isEmpty()) {
-            text.apply(base.translate(edits, Editing.DIRECT));
+            text.apply(base.translate(images.withPaths(edits), Editing.DIRECT));
         }
         return after.omissions();
     }

@@ -56,6 +56,14 @@ public final class RichTexts {
         return RichTextFormat.MARKDOWN.export(text);
     }
 
+    /**
+     * Returns the images that are attachments, each once, as the paths of their handles. Exports have these paths as
+     * addresses, unless you use {@link RichTextFormat#withAttachmentUrls}.
+     */
+    public static List<String> attachments(CollaborativeText text) {
+        return AttachedImages.in(new ShownText(text.contents(), Editing.DIRECT).contents());
+    }
+
     /** Makes the text equal to an HTML document or fragment. Scripts, styles and unsafe URLs are left out. */
     public static void setHtml(CollaborativeText text, String html) {
         log(RichTextFormat.HTML.set(text, html));

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.Resolved;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -159,6 +162,43 @@ class CollectionTest {
             assertThat(get(ada.read("board", TYPE, Contents::descriptions))).containsExactly("about paint",
                     "about oars");
         }
+    }
+
+    @Test
+    void theImageOfARichTextStaysUntilItIsDeletedAndReturnsWithARestore() throws Exception {
+        DocumentType<SharedString> type = DocumentType.of(parts -> parts.object("body", SharedString.TYPE));
+        try (EmbeddedService service = builder().collectAfter(Duration.ofSeconds(1)).start();
+                ThalwegClient ada = Services.remote(service, "Ada")) {
+            SharedDocument<SharedString> report = get(ada.open("report", type));
+            kept = get(report.uploadBlob(new byte[] {1}));
+            deleted = get(report.uploadBlob(new byte[] {2}));
+            report.edit(text -> List.of(kept, deleted).forEach(image -> addImage(text, image)));
+            get(report.synced());
+            int point = report.sequenceNumber();
+            report.edit(text -> text.removeText(0, 1));
+            get(report.synced());
+            report.disconnect();
+            await().atMost(Duration.ofSeconds(60)).until(() -> !has(ada, type, deleted));
+            assertThat(has(ada, type, kept)).isTrue();
+
+            BlockingQueue<RejectedEdit> rejected = new LinkedBlockingQueue<>();
+            var unused = report.onRejectedEdit(rejected::add);
+            report.edit(text -> addImage(text, deleted));
+            report.connect();
+            assertThat(next(rejected).reason()).contains("refers to " + deleted.path());
+
+            assertThat(get(ada.restore("report", point)).omitted()).isEmpty();
+            assertThat(get(get(ada.openExisting("report", type)).readBlob(deleted))).containsExactly(2);
+        }
+    }
+
+    private static void addImage(SharedString text, Handle image) {
+        text.insertMarker(0, 0, JsonObject.of("$embed", JsonValue.of("image"), "$.src", JsonValue.of(image.path())));
+    }
+
+    private static boolean has(ThalwegClient client, DocumentType<SharedString> type, Handle image) {
+        return get(client.read("report", DocumentType.of(type.schema()),
+                container -> container.resolve(image) instanceof Resolved.Attachment));
     }
 
     @Test

@@ -36,6 +36,10 @@ public final class EncodedHandles {
             if (handle != null) {
                 found.add(handle);
             }
+            // An image in a rich text has only the path of its attachment.
+            if (object.get("$.src") instanceof JsonString source && source.value().startsWith("/_blobs/")) {
+                found.add(new Handle(source.value()));
+            }
             for (int i = 0; i < object.size(); i++) {
                 search(object.value(i), found);
             }
@@ -43,7 +47,8 @@ public final class EncodedHandles {
             for (int i = 0; i < array.size(); i++) {
                 search(array.get(i), found);
             }
-        } else if (value instanceof JsonString text && text.value().contains("__fluid_handle__")) {
+        } else if (value instanceof JsonString text && (text.value().contains("__fluid_handle__")
+                || text.value().contains("/_blobs/"))) {
             try {
                 search(JsonValue.parse(text.value(), LIMITS), found);
             } catch (ProtocolException plainText) {

@@ -1,0 +1,15 @@
+// Images of a rich text that are attachments of its document. The other files of this subpath add them to editors.
+
+import type { Container } from "../thalweg.js";
+import { Display } from "./display.js";
+
+/**
+ * Shows the attached images in HTML that is not in an editor, such as that of `changesHtml`, also when it changes. Call
+ * it directly after setting the HTML, or else the browser first requests their paths from the page's server.
+ *
+ * @returns a function that ends this, and frees the images
+ */
+export function showImages(element: Element, container: Container): () => void {
+    const display = new Display(element, container);
+    return () => display.destroy();
+}

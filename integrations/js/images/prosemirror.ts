@@ -1,0 +1,286 @@
+// Uploads the images that a user pastes, drops or chooses in ProseMirror, and shows them.
+//
+// An image enters the text only when its attachment has a handle. Until then it is a decoration, so that other users, undo and
+// a reload never meet an image without bytes.
+
+import { DOMSerializer, type Attrs, type Node, type NodeType, type Schema, type Slice } from "prosemirror-model";
+import { Plugin, PluginKey, TextSelection, type Command, type Transaction } from "prosemirror-state";
+import { insertPoint } from "prosemirror-transform";
+import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
+import type { Container } from "../thalweg.js";
+import { Display, handleOf, isAttachment } from "./display.js";
+import { fromDataUrl, imageType, toDataUrl } from "./files.js";
+
+export interface ImageOptions {
+    /** The document of the text. */
+    readonly container: Container;
+    /** The size of the largest image, by default 10,000,000 bytes. */
+    readonly maxBytes?: number | undefined;
+    /** Is called for each image that was not added, with a message for the user. The default logs on the console. */
+    readonly onError?: ((error: Error) => void) | undefined;
+}
+
+/** An image that is not in the text yet. */
+interface Upload {
+    readonly file: Blob;
+    readonly attrs: Attrs;
+}
+
+interface Waiting {
+    readonly upload: Upload;
+    readonly position: number;
+}
+
+/** What a transaction does to the waiting images. Each position is that after a number of its steps. */
+interface Change {
+    readonly added?: readonly (Waiting & { readonly steps: number })[];
+    readonly ended?: Upload;
+    /** The position behind the image that has been inserted for `ended`. */
+    readonly behind?: number;
+}
+
+const key = new PluginKey<readonly Waiting[]>("thalwegImages");
+/* In copied HTML, it has the path of an image whose `src` has the bytes. */
+const PATH = "data-thalweg-attachment";
+/* The attachments that each document is known to name, although their bytes may not have arrived. */
+const named = new WeakMap<Container, Set<string>>();
+
+function imageNode(schema: Schema): NodeType {
+    const type = schema.nodes["image"];
+    if (!type?.isLeaf || !type.spec.attrs?.["src"]) {
+        throw Object.assign(new RangeError("the schema must have a node named image, with the attribute src and without content"), { code: "argument" });
+    }
+    return type;
+}
+
+function add(tr: Transaction, upload: Upload, position: number): Transaction {
+    const { added = [] } = (tr.getMeta(key) ?? {}) as Change;
+    return tr.setMeta(key, { added: [...added, { upload, position, steps: tr.steps.length }] });
+}
+
+/** Inserts an image, and returns the position behind it. A caret at its place ends up in a text behind it. */
+function insert(tr: Transaction, image: Node, position: number): number {
+    const atCaret = tr.selection.empty && tr.selection.from === position;
+    const from = (tr.doc.resolve(position).parentOffset === 0 ? insertPoint(tr.doc, position, image.type) : null) ?? position;
+    let behind = position;
+    tr.insert(from, image).mapping.maps[0]?.forEach((_, __, start, end) => tr.doc.nodesBetween(start, end, (node, at) => {
+        behind = node.eq(image) && at >= start ? at + node.nodeSize : behind;
+    }));
+    if (atCaret && tr.selection.from < behind) {
+        const place = tr.doc.resolve(behind);
+        const paragraph = place.parent.contentMatchAt(place.index()).defaultType;
+        if (paragraph?.isTextblock) {
+            tr.insert(behind, paragraph.create()).setSelection(TextSelection.create(tr.doc, behind + 1));
+        }
+    }
+    return behind;
+}
+
+/**
+ * Returns a command that uploads files, such as those of an `input` element, and inserts them as images. The editor needs the
+ * plugin {@link attachedImages}.
+ *
+ * @param position by default, they replace the selection
+ */
+export function insertImages(files: Iterable<Blob>, position?: number): Command {
+    // The list of an input element becomes empty when that is reset.
+    const all = [...files];
+    return (state, dispatch, view) => {
+        if (all.length === 0 || !key.getState(state) || view?.editable === false) {
+            return false;
+        }
+        if (dispatch) {
+            const tr = position === undefined ? state.tr.deleteSelection() : state.tr;
+            all.forEach((file) => add(tr, { file, attrs: {} }, position ?? tr.selection.to));
+            dispatch(tr);
+        }
+        return true;
+    };
+}
+
+/* Office programs and editors add a picture of what they copy. A browser adds the address of the picture that it copies. */
+function imageFiles(data: DataTransfer | null, { content }: Slice): File[] {
+    const html = data?.getData("text/html");
+    return !data || html && (html.includes("data-pm-slice") || content.textBetween(0, content.size).trim()) ? []
+        : [...data.files].filter(({ type }) => type.startsWith("image/"));
+}
+
+function placeholder({ dom }: EditorView): HTMLElement {
+    const element = dom.ownerDocument.createElement("progress");
+    element.className = "thalweg-upload";
+    element.setAttribute("aria-label", "Uploading an image");
+    return element;
+}
+
+/**
+ * Returns a plugin that stores pasted and dropped images as attachments of a document, and shows such images. The schema needs
+ * a node `image` with the attribute `src`.
+ */
+export function attachedImages(options: ImageOptions): Plugin {
+    const { container, maxBytes = 10_000_000, onError = console.error } = options;
+    if (typeof container?.uploadBlob !== "function") {
+        throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
+    }
+    const known = named.get(container) ?? new Set<string>();
+    named.set(container, known);
+    /* The files of the HTML that is being pasted, by the address that stands for each until the end of the transaction. */
+    const pasted = new Map<string, Blob>();
+    const started = new WeakSet<Upload>();
+    let queue = Promise.resolve();
+    let current: { readonly view: EditorView; readonly display: Display } | undefined;
+
+    const nameOf = (file?: Blob) => (file as Partial<File> | undefined)?.name || "An image";
+    const report = (file: Blob | undefined, cause: Error) =>
+        queueMicrotask(() => onError(new Error(`${nameOf(file)} was not added: ${cause.message}`, { cause })));
+
+    async function upload(file: Blob): Promise<string> {
+        if (file.size > maxBytes) {
+            throw new RangeError(`it has ${file.size} bytes, and the limit is ${maxBytes}`);
+        }
+        const bytes = new Uint8Array(await file.arrayBuffer());
+        if (!imageType(bytes)) {
+            throw new TypeError("it is not a PNG, JPEG, GIF, WebP or AVIF image");
+        }
+        return (await container.uploadBlob(bytes)).url;
+    }
+
+    function placeOf(wanted: Upload): { view: EditorView; position: number } {
+        const waiting = current && key.getState(current.view.state)?.find((each) => each.upload === wanted);
+        if (!current?.view.editable || !waiting) {
+            throw new Error(waiting ? "the text is read-only" : "the editor was closed");
+        }
+        return { view: current.view, position: waiting.position };
+    }
+
+    async function complete(ended: Upload): Promise<void> {
+        try {
+            placeOf(ended);
+            const src = await upload(ended.file);
+            const { view, position } = placeOf(ended);
+            const { tr, schema } = view.state;
+            const behind = insert(tr, imageNode(schema).create({ ...ended.attrs, src }), position);
+            view.dispatch(tr.setMeta(key, { ended, behind }));
+            if (!tr.docChanged || key.getState(view.state)?.some((each) => each.upload === ended)) {
+                throw new Error("the editor does not accept it at this place");
+            }
+        } catch (error) {
+            current?.view.dispatch(current.view.state.tr.setMeta(key, { ended }));
+            report(ended.file, error as Error);
+        }
+    }
+
+    function replaceSource(image: Element): void {
+        const source = image.getAttribute("src") ?? "";
+        const path = image.getAttribute(PATH) ?? source;
+        if (isAttachment(path) && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
+            image.setAttribute("src", path);
+        } else if (isAttachment(source) || /^data:/i.test(source)) {
+            const file = fromDataUrl(source);
+            if (file) {
+                const address = `#thalweg-upload-${pasted.size}`;
+                pasted.set(address, file);
+                image.setAttribute("src", address);
+                queueMicrotask(() => pasted.clear());
+            } else {
+                image.remove();
+                report(file, new Error("the clipboard does not have its bytes"));
+            }
+        }
+    }
+
+    /* Other documents and programs cannot read a path, so copies have the bytes, too. */
+    const clipboardSerializer = new DOMSerializer({}, {});
+    clipboardSerializer.serializeFragment = (fragment, serializing, target) => {
+        const result = DOMSerializer.fromSchema(current!.view.state.schema).serializeFragment(fragment, serializing, target);
+        for (const image of result.querySelectorAll("img")) {
+            const path = image.getAttribute("src") ?? "";
+            const bytes = current!.display.bytes(path);
+            if (bytes) {
+                image.setAttribute(PATH, path);
+                image.setAttribute("src", toDataUrl(bytes) ?? path);
+            }
+        }
+        return result;
+    };
+
+    return new Plugin<readonly Waiting[]>({
+        key,
+        state: {
+            init: () => [],
+            apply(tr, value) {
+                const { added = [], ended, behind } = (tr.getMeta(key) ?? {}) as Change;
+                const place = value.find((each) => each.upload === ended)?.position;
+                // What is typed at the place of an image follows it, and so does the next image.
+                return [
+                    ...value.filter((each) => each.upload !== ended)
+                        .map((each) => ({ ...each, position: (each.position === place ? behind : undefined) ?? tr.mapping.map(each.position, -1) })),
+                    ...added.map((each) => ({ upload: each.upload, position: tr.mapping.slice(each.steps).map(each.position, -1) })),
+                ];
+            },
+        },
+        appendTransaction(_, __, state) {
+            if (pasted.size === 0) {
+                return null;
+            }
+            const { tr } = state;
+            state.doc.descendants(({ attrs, nodeSize }, position) => {
+                const file = pasted.get(attrs["src"] as string);
+                if (file) {
+                    const at = tr.mapping.map(position);
+                    add(tr.delete(at, at + nodeSize), { file, attrs }, at);
+                }
+            });
+            return tr.docChanged ? tr : null;
+        },
+        props: {
+            clipboardSerializer,
+            decorations: (state) => DecorationSet.create(state.doc,
+                key.getState(state)!.map(({ position }) => Decoration.widget(position, placeholder, { side: -1 }))),
+            transformPastedHTML(html, view) {
+                if (!/<img/i.test(html)) {
+                    return html;
+                }
+                // The content of a template loads nothing and runs nothing, and may begin with a row of a table.
+                const template = Object.assign(view.dom.ownerDocument.createElement("template"), { innerHTML: html });
+                template.content.querySelectorAll("img").forEach(replaceSource);
+                return template.innerHTML;
+            },
+            handlePaste: (view, { clipboardData }, slice) => insertImages(imageFiles(clipboardData, slice))(view.state, view.dispatch, view),
+            handleDrop: (view, { dataTransfer, clientX, clientY }, slice) =>
+                insertImages(imageFiles(dataTransfer, slice), view.posAtCoords({ left: clientX, top: clientY })?.pos)(view.state, view.dispatch, view),
+        },
+        view(view) {
+            imageNode(view.state.schema);
+            const own = current = current?.view === view ? { ...current } : { view, display: new Display(view.dom, container, (path) => known.add(path)) };
+            const page = view.dom.ownerDocument.defaultView;
+            const warn = (event: Event) => key.getState(view.state)?.length && event.preventDefault();
+            return {
+                update() {
+                    // A permanent listener would keep the page out of the cache for going back.
+                    if (key.getState(view.state)?.length) {
+                        page?.addEventListener("beforeunload", warn);
+                    } else {
+                        page?.removeEventListener("beforeunload", warn);
+                    }
+                    own.display.update();
+                    for (const each of key.getState(view.state) ?? []) {
+                        if (!started.has(each.upload)) {
+                            started.add(each.upload);
+                            queue = queue.then(() => complete(each.upload));
+                        }
+                    }
+                },
+                // If only the list of plugins changes, a new plugin view takes over at once.
+                destroy: () => queueMicrotask(() => {
+                    page?.removeEventListener("beforeunload", warn);
+                    if (current === own) {
+                        current = undefined;
+                    }
+                    if (current?.display !== own.display) {
+                        own.display.destroy();
+                    }
+                }),
+            };
+        },
+    });
+}
