@@ -11,6 +11,7 @@ const PAGES = {
   "release-notes": "CHANGELOG.md",
   contributing: "CONTRIBUTING.md",
   benchmarks: "tools/bench/README.md",
+  "more-benchmarks": "tools/bench/more.md",
   deep: "tools/testkit/README.md",
   demo: "web/README.md",
   samples: "samples/README.md",

@@ -1,7 +1,7 @@
 <script setup>
 import { data } from "./benchmarks.data.js";
 
-/* A chart of one table in tools/bench/README.md: points on a logarithmic scale, grouped by row. */
+/* A chart of one table of the pages in tools/bench: points on a logarithmic scale, grouped by row. */
 const props = defineProps({ name: { type: String, required: true } });
 const { title, unit, better, groups, ticks } = data[props.name];
 

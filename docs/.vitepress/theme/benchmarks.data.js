@@ -76,7 +76,7 @@ function tableOf(markdown, [name, index]) {
   const section = markdown.split(`<!-- ${name}:begin -->`)[1]?.split(`<!-- ${name}:end -->`)[0] ?? "";
   const lines = (section.match(/(?:^\|.*\n)+/gm) ?? [])[index]?.trim().split("\n");
   if (!lines) {
-    throw new Error(`tools/bench/README.md has no table ${index} between the marks of ${name}`);
+    throw new Error(`The pages in tools/bench have no table ${index} between the marks of ${name}`);
   }
   const [heading, , ...rows] = lines.map(cellsOf);
   return { heading, rows };
@@ -102,7 +102,7 @@ function chartOf(markdown, { title, unit, better, table, product, rows = /./, va
   const productColumn = product ? heading.findIndex((text) => product.test(text)) : -1;
   const valueColumns = heading.flatMap((text, index) => (index > 0 && values.test(text) ? [index] : []));
   if ((product && productColumn < 0) || valueColumns.length === 0) {
-    throw new Error(`The columns of the chart "${title}" are not in tools/bench/README.md: ${heading.join(" | ")}`);
+    throw new Error(`The columns of the chart "${title}" are not in its table: ${heading.join(" | ")}`);
   }
   const groups = new Map();
   for (const row of all.filter(([label]) => rows.test(label))) {
@@ -125,9 +125,9 @@ function chartOf(markdown, { title, unit, better, table, product, rows = /./, va
 }
 
 export default {
-  watch: ["../../../tools/bench/README.md"],
-  async load([file]) {
-    const markdown = await readFile(file, "utf8");
+  watch: ["../../../tools/bench/README.md", "../../../tools/bench/more.md"],
+  async load(files) {
+    const markdown = (await Promise.all(files.map((file) => readFile(file, "utf8")))).join("\n");
     return Object.fromEntries(Object.entries(CHARTS).map(([name, chart]) => [name, chartOf(markdown, chart)]));
   },
 };

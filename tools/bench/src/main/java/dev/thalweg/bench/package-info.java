@@ -1,6 +1,6 @@
 /**
  * All benchmarks, run with {@code ./dev bench}. Start with {@link dev.thalweg.bench.Bench}, which lists them.
- * {@code tools/bench/README.md} contains their latest results.
+ * {@code tools/bench/README.md} and {@code more.md} next to it contain their latest results.
  */
 @NullMarked
 package dev.thalweg.bench;

@@ -46,7 +46,7 @@ public final class CatchUpBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "5", description = "Measurements per client (${DEFAULT-VALUE}); the table has medians.")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     private interface Reader {

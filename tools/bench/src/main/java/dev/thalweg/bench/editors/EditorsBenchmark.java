@@ -58,7 +58,7 @@ public final class EditorsBenchmark implements Callable<Integer> {
     @Option(names = "--suggestions", description = "Compare a SharedString that has 1,000 pending suggestions with one that has none.")
     private boolean suggestions;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

@@ -67,7 +67,7 @@ public final class BoardBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "9", description = "Rounds (${DEFAULT-VALUE}); the table has medians.")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     private interface Step {

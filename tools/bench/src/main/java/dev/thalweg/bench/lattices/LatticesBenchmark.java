@@ -31,7 +31,7 @@ public final class LatticesBenchmark implements Callable<Integer> {
     @Option(names = "--cycles", defaultValue = "1000000", description = "The number of removals and additions for the memory test (${DEFAULT-VALUE}).")
     private int cycles;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also put the tables into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also put the tables into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     /**

@@ -59,7 +59,7 @@ public final class AccessBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "200", description = "How many pages are measured, after as many others (default ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -46,7 +46,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Option(names = "--rates", paramLabel = "N", split = ",", defaultValue = "5,25", description = "How many operations each of them sends per second; every rate is measured (default ${DEFAULT-VALUE}).")
     private List<Double> rates = List.of();
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

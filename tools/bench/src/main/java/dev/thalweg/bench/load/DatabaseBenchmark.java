@@ -46,7 +46,7 @@ public final class DatabaseBenchmark implements Callable<Integer> {
     @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20", description = "How long each run is warmed up before it is measured (default ${DEFAULT-VALUE}).")
     private double warmUp;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     /** Appends operations with consecutive numbers. */

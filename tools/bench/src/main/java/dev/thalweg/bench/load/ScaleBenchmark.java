@@ -42,7 +42,7 @@ public final class ScaleBenchmark implements Callable<Integer> {
     @Option(names = "--jvm", paramLabel = "OPTIONS", split = " ", description = "Runs service/target/thalweg-service.jar, which must have been built, with these options of the JVM.")
     private List<String> jvm = List.of();
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also put the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     private final List<String> faults = new ArrayList<>();

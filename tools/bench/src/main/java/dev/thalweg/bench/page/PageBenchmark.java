@@ -51,7 +51,7 @@ public final class PageBenchmark implements Callable<Integer> {
     @Option(names = "--navigations", paramLabel = "N", defaultValue = "15", description = "Navigations with and without a cache (default ${DEFAULT-VALUE}).")
     private int navigations;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     /**

@@ -68,7 +68,7 @@ public final class PeersBenchmark implements Callable<Integer> {
     @Option(names = "--libraries", split = ",", defaultValue = "js,wasm,yjs,loro-crdt,@automerge/automerge,diamond-types-node", description = "Libraries to compare with Thalweg on the JVM (${DEFAULT-VALUE}).")
     private List<String> names = List.of();
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

@@ -41,7 +41,7 @@ public final class DraftsBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "21", description = "Measured rounds, after as many to warm up (${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

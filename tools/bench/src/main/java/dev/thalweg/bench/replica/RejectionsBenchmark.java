@@ -17,7 +17,7 @@ public final class RejectionsBenchmark implements Callable<Integer> {
     @Option(names = "--edits", defaultValue = "1000", description = "Edits without a connection (${DEFAULT-VALUE}).")
     private int edits;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

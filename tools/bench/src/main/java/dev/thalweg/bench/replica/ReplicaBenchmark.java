@@ -73,7 +73,7 @@ public final class ReplicaBenchmark implements Callable<Integer> {
     @Option(names = "--documents", defaultValue = "1000", description = "Documents of 100 kB (${DEFAULT-VALUE}).")
     private int documents;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the tables into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the tables into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     private final StringBuilder tables = new StringBuilder();

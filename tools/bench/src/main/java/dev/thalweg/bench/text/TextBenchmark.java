@@ -32,7 +32,7 @@ public final class TextBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "21", description = "Rounds (${DEFAULT-VALUE}); the table has medians and minimums.")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override

@@ -23,7 +23,7 @@ public final class WebRtcBenchmark implements Callable<Integer> {
     @Unmatched
     private List<String> options = new ArrayList<>();
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
     @Override
