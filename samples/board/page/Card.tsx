@@ -1,9 +1,11 @@
+import Image from "@tiptap/extension-image";
 import { EditorContent, useEditor } from "@tiptap/react";
 import StarterKit from "@tiptap/starter-kit";
-import { useState, type ReactNode } from "react";
+import { useRef, useState, type ReactNode } from "react";
 import { useComments } from "thalweg/comments/react";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import { SharedString, Tree, type Handle } from "thalweg/full";
+import { AttachedImages } from "thalweg/images/tiptap";
 import { useBlobUrl, useStructure, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
@@ -57,6 +59,7 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
     const { suggestions, list, suggesting, canSuggest, canEdit } = useSuggestions({ container: doc, text, user, part: "board" });
     const [selectedSuggestions, setSelectedSuggestions] = useState<readonly string[]>([]);
     const [selected, setSelected] = useState<readonly string[]>([]);
+    const chooser = useRef<HTMLInputElement>(null);
     const editor = useEditor({
         extensions: [
             StarterKit.configure({ undoRedo: false }),
@@ -64,6 +67,9 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
             Collaboration.configure({ text, container: doc, part: "board", suggestions, user: { name, color: colorOf(name) } }),
             SuggestionHighlights.configure({ suggestions, onSelect: setSelectedSuggestions, colorOf: ({ id }) => colorOf(id) }),
             CommentHighlights.configure({ comments, onSelect: setSelected }),
+            Image,
+            // An upload can fail after the dialog was closed.
+            AttachedImages.configure({ container: doc, maxBytes: MAX_IMAGE_BYTES, onError: ({ message }) => alert(message) }),
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
     }, [text, comments, suggestions]);
@@ -76,6 +82,11 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
                 <button onClick={() => editor.chain().focus().toggleItalic().run()}><i>Italic</i></button>
                 <button onClick={() => editor.chain().focus().toggleHeading({ level: 2 }).run()}>Heading</button>
                 <button onClick={() => editor.chain().focus().toggleBulletList().run()}>List</button>
+                <button onClick={() => chooser.current?.click()}>Image</button>
+                <input ref={chooser} type="file" accept="image/*" multiple hidden onChange={({ target }) => {
+                    editor.chain().focus().insertImages(target.files ?? []).run();
+                    target.value = "";
+                }} />
                 <label>
                     <input type="checkbox" role="switch" checked={suggesting} disabled={!canEdit}
                         onChange={({ target }) => (suggestions.suggesting = target.checked)} /> Suggesting

@@ -447,8 +447,15 @@ class BoardSampleIT {
         check(owner, "laptop");
         check(guest, "phone");
 
+        card(owner, "Test on phones").click();
+        owner.waitForFileChooser(() -> button(owner, "Image").click()).setFiles(ROOT.resolve("docs/console.png"));
+        card(guest, "Test on phones").tap();
+        awaitImage(guest.locator(".tiptap [data-attachment=loaded]"));
+        button(guest, "Close").click();
+        button(owner, "Close").click();
         Map<String, byte[]> files = unzip(owner.waitForDownload(() -> owner.getByText("Export").click()).path());
-        assertThat(files).containsOnlyKeys("board.md", "images/1.png");
+        assertThat(files).containsOnlyKeys("board.md", "images/1.png", "images/2.png");
+        assertThat(files.get("images/2.png")).isEqualTo(Files.readAllBytes(ROOT.resolve("docs/console.png")));
         assertThat(files.get("images/1.png")).isEqualTo(Files.readAllBytes(ROOT.resolve("docs/demo.png")));
         assertThat(new String(files.get("board.md"), UTF_8)).isEqualTo("""
                 # Spring release
@@ -468,6 +475,8 @@ class BoardSampleIT {
                 ## Doing
 
                 ### Test on phones
+
+                ![](images/2.png)
 
                 ## Done
 

@@ -4,15 +4,19 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.RichTexts;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -27,8 +31,6 @@ class Export {
     private static final Map<String, String> EXTENSIONS = Map.of(".PNG", ".png", "\\xFF\\xD8", ".jpg", "GIF8", ".gif",
             "RIFF....WEBP", ".webp", "....ftypavif", ".avif", "BM", ".bmp");
 
-    private record Section(String markdown, List<Handle> images) {}
-
     private final ThalwegClient client;
 
     Export(ThalwegClient client) {
@@ -38,43 +40,60 @@ class Export {
     void write(BoardInfo board, OutputStream out) throws IOException {
         try (var document = client.openExisting(board.id(), BoardDocuments.CARDS).join()) {
             var zip = new ZipOutputStream(out);
-            var markdown = new StringBuilder(heading("#", board.title()));
-            int number = 0;
-            for (Section section : document.read(Export::sections)) {
-                markdown.append(section.markdown());
-                for (Handle image : section.images()) {
-                    markdown.append(addImage(zip, document, image, ++number)).append("\n\n");
-                }
+            Map<String, String> files = new HashMap<>();
+            for (String path : document.read(Export::images)) {
+                addImage(zip, document, path, files.size() + 1).ifPresent(name -> files.put(path, name));
             }
+            String markdown = heading("#", board.title()) + document.read(cards -> markdown(cards, files));
             zip.putNextEntry(new ZipEntry("board.md"));
-            zip.write(markdown.toString().getBytes(UTF_8));
+            zip.write(markdown.getBytes(UTF_8));
             // Only after success, so that an incomplete export is no valid file.
             zip.finish();
         }
     }
 
-    private static List<Section> sections(Cards board) {
-        List<Section> sections = new ArrayList<>();
+    /** Returns the paths of the images in descriptions and on cards. */
+    private static Set<String> images(Cards board) {
+        Set<String> paths = new LinkedHashSet<>();
         for (var column : board.tree().root().value().columns()) {
-            sections.add(new Section(heading("##", column.title()), List.of()));
             for (var card : column.cards()) {
-                String text = board.description(card, RichTexts::toMarkdown).strip();
-                sections.add(new Section(heading("###", card.title()) + (text.isEmpty() ? "" : text + "\n\n"),
-                        card.images()));
+                board.objects().find(card.description(), SharedString.TYPE)
+                        .ifPresent(text -> paths.addAll(RichTexts.attachments(text.collaborative())));
+                card.images().forEach(image -> paths.add(image.path()));
             }
         }
-        return sections;
+        return paths;
     }
 
-    /** Returns the Markdown that shows the image. */
-    private static String addImage(ZipOutputStream zip, SharedDocument<?> document, Handle image, int number)
+    private static String markdown(Cards board, Map<String, String> files) {
+        var format = RichTextFormat.MARKDOWN.withAttachmentUrls(path -> files.getOrDefault(path, "not-uploaded-yet"));
+        var markdown = new StringBuilder();
+        int number = 0;
+        for (var column : board.tree().root().value().columns()) {
+            markdown.append(heading("##", column.title()));
+            for (var card : column.cards()) {
+                String text = board.description(card, format::export).strip();
+                markdown.append(heading("###", card.title())).append(text.isEmpty() ? "" : text + "\n\n");
+                for (Handle image : card.images()) {
+                    String file = files.get(image.path());
+                    number++;
+                    markdown.append(file == null ? "*Image " + number + " has not been uploaded yet.*\n\n"
+                            : "![Image " + number + "](" + file + ")\n\n");
+                }
+            }
+        }
+        return markdown.toString();
+    }
+
+    /** Returns the name of the file, unless the image has not been uploaded yet. */
+    private static Optional<String> addImage(ZipOutputStream zip, SharedDocument<?> document, String path, int number)
             throws IOException {
         byte[] bytes;
         try {
-            bytes = document.readBlob(image).join();
+            bytes = document.readBlob(new Handle(path)).join();
         } catch (CompletionException error) {
             if (error.getCause() instanceof ServiceException cause && cause.failure().code() == 404) {
-                return "*Image " + number + " has not been uploaded yet.*";
+                return Optional.empty();
             }
             throw error;
         }
@@ -83,7 +102,7 @@ class Export {
                 .filter(pattern -> start.matches("(?s)" + pattern + ".*")).findAny().map(EXTENSIONS::get).orElse("");
         zip.putNextEntry(new ZipEntry(name));
         zip.write(bytes);
-        return "![Image " + number + "](" + name + ")";
+        return Optional.of(name);
     }
 
     private static String heading(String level, String title) {
