@@ -66,7 +66,7 @@ public interface Edit<T> {
      * or {@linkplain #changed(Class) replaced}. For a field with a list, map or record, any edit inside counts. No other
      * field is read.
      *
-     * @param field  the stored key, which by default is the name of the record's component
+     * @param field  the stored key, or else the name of the record's component
      * @param values the class that the type declares for the field; for a primitive type, its wrapper
      * @throws IllegalArgumentException if the type has no such nodes or no such field
      */

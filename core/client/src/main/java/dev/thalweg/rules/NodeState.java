@@ -27,7 +27,7 @@ public interface NodeState<N> {
     /**
      * Returns the value of one field, or null if it is empty or has an older value that the type cannot read.
      *
-     * @param field  its stored key
+     * @param field  its stored key, or else the name of the record's component
      * @param values the class that the type declares for it; for a primitive type, its wrapper
      * @throws IllegalArgumentException if the type has no such field
      */

@@ -70,6 +70,11 @@ public final class DocumentType<T> {
             }
 
             @Override
+            public String key(TreeType<?> type, String name) {
+                return type.key(name);
+            }
+
+            @Override
             public @Nullable TreeType<?> child(TreeType<?> type, @Nullable String key) {
                 return type.child(key);
             }

@@ -21,7 +21,7 @@ final class ObjectTreeType<O> extends TreeType<O> {
     /* Immutable, so threads that race for it do no harm. */
     private @Nullable Declared<O> declared;
 
-    private record Declared<O>(List<Member<O, ?>> members, Function<TreeNode, O> make) {}
+    private record Declared<O>(List<Member<O, ?>> members, Map<String, String> aliases, Function<TreeNode, O> make) {}
 
     /** A field. */
     record Member<O, V>(String key, FieldSchema.Kind kind, TreeType<V> type, Function<O, @Nullable V> getter) {
@@ -100,6 +100,11 @@ final class ObjectTreeType<O> extends TreeType<O> {
     }
 
     @Override
+    String key(String name) {
+        return child(name) != null ? name : declared().aliases().getOrDefault(name, name);
+    }
+
+    @Override
     ValuePart.Kind kind() {
         return ValuePart.Kind.RECORD;
     }
@@ -134,7 +139,7 @@ final class ObjectTreeType<O> extends TreeType<O> {
         if (known == null) {
             Fields<O> fields = new Fields<>();
             Function<TreeNode, O> make = declaration.apply(fields);
-            known = new Declared<>(List.copyOf(fields.members), make);
+            known = new Declared<>(List.copyOf(fields.members), fields.aliases, make);
             declared = known;
         }
         return known;

@@ -74,8 +74,17 @@ public abstract class TreeType<T> {
      */
     public static final class Fields<O> {
         final List<ObjectTreeType.Member<O, ?>> members = new ArrayList<>();
+        final Map<String, String> aliases = new LinkedHashMap<>();
 
         Fields() {}
+
+        /**
+         * Lets {@link TypedNode} and rules find a field by another name as well, unless a field has that name as its
+         * key.
+         */
+        public void alias(String name, String key) {
+            aliases.put(name, key);
+        }
 
         /** Declares a field that always has a value. */
         public <V> Function<TreeNode, V> required(String key, TreeType<V> type, Function<? super O, V> getter) {
@@ -222,6 +231,11 @@ public abstract class TreeType<T> {
     @Nullable
     TreeType<?> child(@Nullable String key) {
         return null;
+    }
+
+    /** Returns the stored key of a field that a program names by its key or by an alias. */
+    String key(String name) {
+        return name;
     }
 
     /** Returns the type that is no union and represents a node, or null if there is none. */

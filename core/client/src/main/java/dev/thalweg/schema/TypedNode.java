@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A {@link TreeNode} whose value has a {@link TreeType}. It follows the node wherever that is moved, and always shows
  * its current state. Views of the same node are equal.
  *
+ * <p>The key of a field is its stored key or, if no field is stored under it, the name of the record's component.
+ *
  * @param <T> the value
  */
 public final class TypedNode<T> {
@@ -110,9 +112,9 @@ public final class TypedNode<T> {
     public void set(String key, @Nullable Object value) {
         TreeType<?> child = childType(key);
         if (value == null) {
-            node.remove(key);
+            node.remove(variant().key(key));
         } else {
-            node.set(key, child.checkedContent(value));
+            node.set(variant().key(key), child.checkedContent(value));
         }
     }
 
@@ -166,7 +168,7 @@ public final class TypedNode<T> {
     }
 
     private TreeType<?> childType(String key) {
-        TreeType<?> child = variant().child(key);
+        TreeType<?> child = variant().child(variant().key(key));
         if (child == null) {
             throw new IllegalArgumentException(typeName() + " has no field \"" + key + "\"");
         }
@@ -175,7 +177,7 @@ public final class TypedNode<T> {
 
     private @Nullable TypedNode<?> child(String key) {
         TreeType<?> childType = childType(key);
-        TreeNode child = node.get(key);
+        TreeNode child = node.get(variant().key(key));
         return child == null ? null : new TypedNode<>(child, childType);
     }
 

@@ -110,6 +110,7 @@ public final class TreeTypes {
     @SuppressWarnings("NullAway") // A required field rejects null itself.
     private <R> Function<TreeNode, @Nullable Object> declare(String scope, TreeType.Fields<R> fields,
             RecordField field, Function<R, @Nullable Object> getter) {
+        fields.alias(field.name(), field.key());
         if (field.identifier()) {
             if (field.accessor().getReturnType() != String.class) {
                 throw new IllegalArgumentException("the identifier " + field.where() + " must be a String");

@@ -1,6 +1,7 @@
 package dev.thalweg.jvm.rules;
 
 import static dev.thalweg.testkit.async.Futures.get;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -14,6 +15,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.tree.StoredKey;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
@@ -98,6 +100,33 @@ class ReleasesTest {
                 notes -> notes.set("k", JsonValue.of(1)));
 
         assertThat(rejections).extracting(RejectedEdit::reason).containsExactly("[SCHEMA trip[]]", "[SET notes[k]]");
+    }
+
+    @Test
+    void aRenamedFieldHasBothNamesAndAStoredKeyWins() throws Exception {
+        interface Renamed {
+            record Trip(@StoredKey("city") String place, @StoredKey("start") String end,
+                    @StoredKey("end") String last) {}
+        }
+        create("March", "April");
+        var renamed = type(Renamed.Trip.class);
+        List<String> seen = new CopyOnWriteArrayList<>();
+        service.rule(EditRule.of(renamed, id -> true, edit -> {
+            for (String field : List.of("place", "city", "end", "last", "start")) {
+                edit.changed(Renamed.Trip.class, field, String.class)
+                        .forEach(change -> seen.add(field + " " + change.before() + " " + change.after()));
+            }
+            seen.add(requireNonNull(edit.changed(Renamed.Trip.class).get(0).after()).get("place", String.class));
+        }));
+
+        edit(renamed, trip -> {
+            trip.root().set("place", requireNonNull(trip.root().get("place", String.class)).value() + " Nord");
+            trip.root().set("end", "May");
+        });
+
+        assertThat(seen).containsExactly("place Linz Linz Nord", "city Linz Linz Nord", "end April May",
+                "last April May", "Linz Nord");
+        assertThat(stored(LOOSE)).isEqualTo(new Loose.Trip("Linz Nord", "March", "May"));
     }
 
     @Test

@@ -81,7 +81,7 @@ final class DeclaredTypes {
     void requireField(Class<?> nodes, String field, Class<?> values) {
         requireNodes(nodes);
         for (TreeType<?> type : inner) {
-            TreeType<?> child = Declarations.get().child(type, field);
+            TreeType<?> child = Declarations.get().child(type, Declarations.get().key(type, field));
             if (child != null && nodes.isAssignableFrom(Declarations.get().values(type))
                     && values.isAssignableFrom(Declarations.get().values(child))) {
                 return;

@@ -216,12 +216,13 @@ final class TypedChanges {
         /* Of the records of a sealed interface, only some may have the field. */
         @Nullable
         NodeAt declared(String field) {
-            return Declarations.get().child(type, field) == null ? null : node().child(field);
+            String key = Declarations.get().key(type, field);
+            return Declarations.get().child(type, key) == null ? null : node().child(key);
         }
 
         <V> @Nullable V read(String field, Class<V> values) {
             NodeAt child = declared(field);
-            TreeType<?> childType = Declarations.get().child(type, field);
+            TreeType<?> childType = Declarations.get().child(type, Declarations.get().key(type, field));
             Object value;
             try {
                 value = child == null || childType == null ? null : childType.read(child.content());

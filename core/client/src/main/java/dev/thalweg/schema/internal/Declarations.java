@@ -59,6 +59,9 @@ public abstract class Declarations {
     /** Returns the type that is no union and represents a node, or null if there is none. */
     public abstract @Nullable TreeType<?> variant(TreeType<?> type, TreeNode node);
 
+    /** Returns the stored key of a field that a program names by its key or by an alias. */
+    public abstract String key(TreeType<?> type, String name);
+
     /** Returns the type of the child under a key, or of the elements if the key is null; null if there is none. */
     public abstract @Nullable TreeType<?> child(TreeType<?> type, @Nullable String key);
 }
