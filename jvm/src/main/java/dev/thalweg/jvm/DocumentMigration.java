@@ -4,6 +4,7 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +75,10 @@ final class DocumentMigration<T> {
     private boolean migrate() throws Deleted, ExecutionException, InterruptedException {
         boolean complete;
         // Most documents need nothing in a later pass. The service stores nothing for reading them.
-        try (SharedDocument<Container> stored = opened(documents.openLatest(id, ANY))) {
+        AtomicBoolean edited = new AtomicBoolean();
+        try (SharedDocument<Container> stored = opened(documents.openLatest(id, ANY, () -> edited.set(true)))) {
             complete = stored.<Boolean>read(container -> succeeds(() -> migration.type.in(container)));
-            if (complete && stored.<Boolean>read(container -> succeeds(() -> apply(container)))) {
+            if (complete && stored.<Boolean>read(container -> succeeds(() -> apply(container))) && !edited.get()) {
                 return false;
             }
         }
@@ -98,7 +101,10 @@ final class DocumentMigration<T> {
         }
     }
 
-    /* A read-only document throws at the first edit. Any other exception is thrown again in the writable one. */
+    /*
+     * A read-only document throws at each edit, which the function may catch. Any other exception is thrown again in the
+     * writable one.
+     */
     private static boolean succeeds(Runnable trial) {
         try {
             trial.run();
@@ -203,7 +209,7 @@ final class DocumentMigration<T> {
     private static List<Object> content(Container container) {
         List<Object> content = new ArrayList<>();
         container.observeObjects(object -> {
-            content.add(object.snapshot());
+            content.add(PositionalKernel.comparable(object));
             if (object instanceof SharedTree tree && tree.initialized()) {
                 content.add(tree.schema());
             }

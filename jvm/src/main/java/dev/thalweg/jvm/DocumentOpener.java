@@ -26,9 +26,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +52,8 @@ final class DocumentOpener {
     /* What waits for a store to be cleared, or null if none is being cleared. */
     private @Nullable List<Runnable> afterClearing;
     private boolean closing;
+    private final Set<Object> drafts = new HashSet<>();
+    private int draftsToWarn = 100;
 
     DocumentOpener(JvmPlatform platform, ClientSettings settings) {
         this.platform = platform;
@@ -171,10 +175,17 @@ final class DocumentOpener {
                 Outcome.then(outcome, found -> outcome.succeeded(found.stream().map(DocumentVersion::of).toList()))));
     }
 
-    /** Opens the stored state of a document, read-only and without connecting to it. */
-    <T> CompletableFuture<SharedDocument<T>> openLatest(String id, DocumentType<T> type) {
+    /**
+     * Opens the stored state of a document, read-only and without connecting to it.
+     *
+     * @param attempted called when the program tries to edit it
+     */
+    <T> CompletableFuture<SharedDocument<T>> openLatest(String id, DocumentType<T> type, Runnable attempted) {
+        ContainerServices usual = services(settings.endpoint());
         // Not located: an id from the service is never a URL.
-        DocumentVersions versions = new DocumentVersions(services(settings.endpoint()), id);
+        DocumentVersions versions = new DocumentVersions(new ContainerServices(usual.service(),
+                new EditAttempts(usual.timers(), attempted), usual.ids(), usual.types(), usual.options(),
+                usual.client()), id);
         return ask(outcome -> versions.openLatest(type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
     }
@@ -209,13 +220,29 @@ final class DocumentOpener {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> {
             Outcome<Mergeable> opened = Outcome.then(outcome,
-                    copy -> outcome.succeeded(kept(end -> new Draft<>(platform, copy, type, end))));
+                    copy -> outcome.succeeded(kept(end -> new Draft<>(platform, copy, type, counted(idOrUrl, end)))));
             if (sequenceNumber == null) {
                 versions.draft(type.schema(), opened);
             } else {
                 versions.draft(sequenceNumber, type.schema(), opened);
             }
         });
+    }
+
+    /* A draft has no connection and no limit, so nothing else shows that a program does not close its drafts. */
+    private Runnable counted(String id, Runnable end) {
+        Object draft = new Object();
+        drafts.add(draft);
+        if (drafts.size() >= draftsToWarn) {
+            draftsToWarn *= 2;
+            System.getLogger(Draft.class.getName()).log(System.Logger.Level.WARNING, drafts.size()
+                    + " drafts of one client are open, the latest of the document " + id + ". Each keeps a copy of its"
+                    + " document in memory until it is merged or closed; use try-with-resources.");
+        }
+        return () -> {
+            drafts.remove(draft);
+            end.run();
+        };
     }
 
     /** Sends a request about the history of a document. */

@@ -53,6 +53,7 @@ public final class InMemoryService implements AutoCloseable {
         tokens = new TokenIssuer(InMemoryLink.TENANT, key);
         documents = LoopbackService.automatic(loop, ids, LoopbackOptions.DEFAULT);
         documents.replayWith(new InMemoryReplaying(ThalwegClient.allTypes(), loop, ids));
+        documents.onFailedCheck((id, cause) -> LOG.log(System.Logger.Level.WARNING, "a rule has failed for " + id, cause));
         localFirst = new EdgeService(
                 new EdgeSettings(Map.of(InMemoryLink.TENANT, List.of(Utf8.encode(key))), Integer.MAX_VALUE, 0),
                 new MemoryKeyValueStore(loop::execute), loop, ids::uuid,
@@ -66,16 +67,8 @@ public final class InMemoryService implements AutoCloseable {
      * @throws IllegalStateException if the service is closed
      */
     public <T> InMemoryService rule(EditRule<T> rule) {
-        EditRule<T> logged = EditRule.of(rule.type(), rule::appliesTo, edit -> {
-            try {
-                rule.check(edit);
-            } catch (RuntimeException | Error e) {
-                LOG.log(System.Logger.Level.WARNING, "a rule has failed for " + edit.documentId(), e);
-                throw e;
-            }
-        });
         return run(() -> {
-            documents.rule(rule.acceptsUpgrades() ? logged.acceptUpgrades() : logged);
+            documents.rule(rule);
             return this;
         });
     }

@@ -67,6 +67,40 @@ class DraftTest {
         service.close();
     }
 
+    @Test
+    void warnsOfManyOpenDrafts() {
+        try (Logged log = new Logged(Draft.class)) {
+            for (int i = 0; i < 100; i++) {
+                backend.draft("yard", Yard.TYPE).join().close();
+            }
+            assertThat(log.records).isEmpty();
+            for (int i = 0; i < 110; i++) {
+                var unused = backend.draft("yard", Yard.TYPE).join();
+            }
+            assertThat(log.records).singleElement().satisfies(
+                    warning -> assertThat(warning.getMessage()).contains("100 drafts", "document yard"));
+        }
+    }
+
+    @Test
+    void onlyTheLogHasTheExceptionOfARule() {
+        Draft<Yard> draft = backend.draft("yard", Yard.TYPE).join();
+        draft.edit(now -> now.estimate(0, 2));
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        var unused = draft.onDeferredEdit(edit -> {
+            if (edit != null) {
+                reason.complete(edit.reason());
+                edit.discard();
+            }
+        });
+        try (Logged log = new Logged(InMemoryService.class)) {
+            ruleFails = true;
+            assertFails(draft.merge(), 403, "could not be checked");
+            assertThat(reason).isCompletedWithValue("The edit could not be checked");
+            assertThat(log.records.get(0).getThrown()).hasMessage("the price list is unavailable");
+        }
+    }
+
     private String shown() {
         service.settled().join();
         return yard.read(Yard::shown);

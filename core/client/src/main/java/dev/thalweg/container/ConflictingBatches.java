@@ -163,6 +163,6 @@ final class ConflictingBatches {
     }
 
     private static JsonValue state(@Nullable SharedObject<?, ?> object) {
-        return object == null ? JsonNull.NULL : object.snapshot();
+        return object == null ? JsonNull.NULL : PositionalKernel.comparable(object);
     }
 }

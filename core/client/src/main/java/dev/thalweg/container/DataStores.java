@@ -314,11 +314,11 @@ final class DataStores implements PendingOp.Owner {
         return channel;
     }
 
-    /** Returns the snapshot of a DDS without its pending edits, or null if it cannot be computed. */
+    /** Returns the comparable state of a DDS without its pending edits, or null if it cannot be computed. */
     @Nullable
     JsonValue sequencedSnapshot(SharedObject<?, ?> object) {
         try {
-            return object.type().load(object.id(), replica, object.driver().summarize(), ids).snapshot();
+            return PositionalKernel.comparable(object.type().load(object.id(), replica, object.driver().summarize(), ids));
         } catch (ProtocolException | IllegalStateException e) {
             return null;
         }

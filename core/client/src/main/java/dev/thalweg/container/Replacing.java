@@ -6,6 +6,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -208,7 +209,7 @@ final class Replacing implements PendingOp.Owner {
             }
         }
         unchanged.forEach((channel, applied) -> expected.put(channel,
-                applied ? Objects.requireNonNull(channel.object()).snapshot() : null));
+                applied ? PositionalKernel.comparable(Objects.requireNonNull(channel.object())) : null));
         rebased = true;
         if (container.dirty()) {
             container.inbound.resubmit();
@@ -235,8 +236,9 @@ final class Replacing implements PendingOp.Owner {
         SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null ? null : loaded.object();
         SharedObject<?, ?> before = channel.quarantine() != null ? null : channel.object();
         // After a restore, operations may name edits that the service has lost.
-        return now != null && before != null && (!restored || channel.attachedAt() < 0) && now.snapshot().equals(
-                expected.containsKey(channel) ? expected.get(channel) : previous.stores.sequencedSnapshot(before));
+        return now != null && before != null && (!restored || channel.attachedAt() < 0)
+                && PositionalKernel.comparable(now).equals(
+                        expected.containsKey(channel) ? expected.get(channel) : previous.stores.sequencedSnapshot(before));
     }
 
     private void refuse(PendingOp edit, String reason) {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,11 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
     /* Both by document. */
     private final Map<String, Replica> replicas = new HashMap<>();
     private final Map<String, Map<String, String>> sessionUsers = new HashMap<>();
+    private final BiConsumer<String, Throwable> failures;
+
+    LoopbackAdmission(BiConsumer<String, Throwable> failures) {
+        this.failures = failures;
+    }
 
     @Override
     public List<Ticket> decide(LoopbackDocument document, LoopbackConnection connection, DocumentMessage message) {
@@ -117,8 +123,8 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             Decision unreadable = Decision.unreadable(e.getMessage());
             decision = rules != null ? unreadable : PartLimits.check(client, messages, null, unreadable);
         } catch (RuntimeException | Error e) {
-            // There is no log for the exception, and the author of the edit is the rule's developer.
-            decision = Decision.failed(batch, "The edit could not be checked: " + e);
+            failures.accept(document.documentId, e);
+            decision = Decision.failed(batch, "The edit could not be checked");
         }
         if (!(decision instanceof Decision.Accept) && (batch == null || batch.applied())) {
             replicas.remove(document.documentId);

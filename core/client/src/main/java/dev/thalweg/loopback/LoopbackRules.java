@@ -23,12 +23,18 @@ import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of the service. */
 final class LoopbackRules implements LoopbackChecks {
     private final ChannelTypes types = ChannelTypes.of(DataTypes.all().toArray(new ChannelType<?>[0]));
+    private final BiConsumer<String, Throwable> failures;
     private Rules rules = Rules.NONE;
+
+    LoopbackRules(BiConsumer<String, Throwable> failures) {
+        this.failures = failures;
+    }
 
     @Override
     public void add(EditRule<?> rule) {
@@ -52,7 +58,8 @@ final class LoopbackRules implements LoopbackChecks {
         } catch (ProtocolException e) {
             return Failure.permanent(400, "cannot create the document: " + e.getMessage());
         } catch (RuntimeException | Error e) {
-            return Failure.temporary(503, "The document could not be checked: " + e);
+            failures.accept(documentId, e);
+            return Failure.temporary(503, "The document could not be checked");
         }
     }
 

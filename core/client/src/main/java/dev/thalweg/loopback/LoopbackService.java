@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ public final class LoopbackService implements ServiceFactory {
     /** Null for the same reason. */
     @Nullable
     Replaying replaying;
+    private @Nullable BiConsumer<String, Throwable> failedChecks;
     private final @Nullable LoopbackTimers clock;
     private final DeliveryQueue own;
     private final List<LoopbackLink> links = new ArrayList<>();
@@ -103,7 +105,18 @@ public final class LoopbackService implements ServiceFactory {
     }
 
     private void checkBatches() {
-        batches = batches == null ? new LoopbackAdmission() : batches;
+        batches = batches == null ? new LoopbackAdmission(this::checkFailed) : batches;
+    }
+
+    /** Sets who receives the document's id and the exception when a rule throws. Clients do not learn its text. */
+    public void onFailedCheck(BiConsumer<String, Throwable> log) {
+        failedChecks = log;
+    }
+
+    private void checkFailed(String documentId, Throwable cause) {
+        if (failedChecks != null) {
+            failedChecks.accept(documentId, cause);
+        }
     }
 
     /** Lets the service answer the requests for changes and restores. Not API. */
@@ -114,7 +127,7 @@ public final class LoopbackService implements ServiceFactory {
     /** Adds a rule for all later edits. Summaries of the clients are refused in its documents. */
     public void rule(EditRule<?> rule) {
         checkBatches();
-        rules = rules == null ? new LoopbackRules() : rules;
+        rules = rules == null ? new LoopbackRules(this::checkFailed) : rules;
         rules.add(rule);
     }
 

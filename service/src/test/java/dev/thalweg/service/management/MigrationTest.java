@@ -49,6 +49,14 @@ class MigrationTest {
         record Site(Optional<String> name) {}
     }
 
+    sealed interface State {}
+
+    record Planned(String by) implements State {}
+
+    record Surveyed(String by) implements State {}
+
+    record Survey(State state) {}
+
     @TempDir
     Path folder;
 
@@ -190,6 +198,36 @@ class MigrationTest {
                     get(backend.<TypedTree<Site>, String>read("site", second, tree -> tree.tree().schema().toString())))
                     .contains("river");
             assertThat(get(backend.migrate(upgrade)).unchanged()).isOne();
+        }
+    }
+
+    @Test
+    void storesAChangeOfOnlyTheTypeOfANode() throws Exception {
+        var type = DocumentType.of(parts -> parts.tree("survey", TreeTypes.of("survey", Survey.class)));
+        try (EmbeddedService service = inMemory().start()) {
+            ThalwegClient backend = service.client("backend");
+            get(backend.open("weir", type, tree -> tree.initialize(new Survey(new Planned("Ada"))))).close();
+            assertThat(get(backend.migrate(Migration.of("state", type, id -> true,
+                    (id, tree) -> tree.root().update(old -> new Survey(new Surveyed("Ada")))))).changed()).isOne();
+            assertThat(get(backend.<TypedTree<Survey>, State>read("weir", type, tree -> tree.root().value().state())))
+                    .isEqualTo(new Surveyed("Ada"));
+        }
+    }
+
+    @Test
+    void storesTheEditsOfAFunctionThatCatchesExceptions() throws Exception {
+        try (EmbeddedService service = inMemory().start()) {
+            ThalwegClient backend = service.client("backend");
+            create(backend, "plan-1");
+            List<RuntimeException> caught = new CopyOnWriteArrayList<>();
+            assertThat(get(backend.migrate(Migration.of("rename", MAP, id -> true, (id, map) -> {
+                try {
+                    rename(map);
+                } catch (RuntimeException e) {
+                    caught.add(e);
+                }
+            }))).changed()).as("after %s", caught).isOne();
+            assertThat(json(backend, "plan-1")).contains("new").doesNotContain("old");
         }
     }
 

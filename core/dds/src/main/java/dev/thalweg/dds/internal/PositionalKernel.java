@@ -1,5 +1,7 @@
 package dev.thalweg.dds.internal;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,12 @@ public interface PositionalKernel {
     interface Translation {
         /** Returns the next operation with the positions of the other state. */
         JsonValue apply(JsonValue contents) throws ProtocolException;
+    }
+
+    /** Returns a structure's state for comparisons. Unlike its snapshot, it has the types of the nodes of a tree. */
+    static JsonValue comparable(SharedObject<?, ?> object) {
+        return ChannelDriver.positional(object) instanceof RepeatingKernel tree ? tree.typedSnapshot()
+                : object.snapshot();
     }
 
     /**

@@ -18,6 +18,9 @@ public interface RepeatingKernel extends PositionalKernel {
      */
     void keepCancelledEdits(Runnable cancelled);
 
+    /** Returns the visible state with the types that the snapshot leaves out. */
+    JsonValue typedSnapshot();
+
     /** Returns whether an acknowledged operation has had no effect, and must be resubmitted before all later ones. */
     boolean mustRepeat(ChannelOperation operation);
 

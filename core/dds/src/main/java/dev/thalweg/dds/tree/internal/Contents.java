@@ -35,11 +35,16 @@ public final class Contents {
 
     /** Returns a subtree as plain JSON. */
     public static JsonValue toJson(Node node) {
-        return toJson(node, node);
+        return toJson(node, node, false);
+    }
+
+    /** Returns a subtree as JSON in which each object, map and array is wrapped in an object with its type as the key. */
+    static JsonValue toTypedJson(Node node) {
+        return toJson(node, node, true);
     }
 
     /* A removed node can be its own descendant, see `Node.climb`. It is left out there. */
-    private static JsonValue toJson(Node node, Node top) {
+    private static JsonValue toJson(Node node, Node top, boolean typed) {
         JsonValue value = node.value();
         if (value != null) {
             return value;
@@ -48,18 +53,22 @@ public final class Contents {
             List<JsonValue> elements = new ArrayList<>(node.size());
             for (Node child : node.children()) {
                 if (child != top) {
-                    elements.add(toJson(child, top));
+                    elements.add(toJson(child, top, typed));
                 }
             }
-            return new JsonArray(elements);
+            return labelled(node, new JsonArray(elements), typed);
         }
         JsonObject.Builder members = JsonObject.builder();
         for (Slot slot : node.sortedSlots()) {
             if (slot.node != null && slot.node != top) {
-                members.put(slot.key, toJson(slot.node, top));
+                members.put(slot.key, toJson(slot.node, top, typed));
             }
         }
-        return members.build();
+        return labelled(node, members.build(), typed);
+    }
+
+    private static JsonValue labelled(Node node, JsonValue content, boolean typed) {
+        return typed ? JsonObject.of(node.type(), content) : content;
     }
 
     /** Returns a subtree with its types. */

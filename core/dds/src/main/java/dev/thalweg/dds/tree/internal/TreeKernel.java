@@ -540,6 +540,12 @@ public final class TreeKernel
     }
 
     @Override
+    public JsonValue typedSnapshot() {
+        Node root = readable ? root() : null;
+        return root == null ? JsonNull.NULL : Contents.toTypedJson(root);
+    }
+
+    @Override
     public void check() {
         Node root = readable ? root() : null;
         if (root != null) {
