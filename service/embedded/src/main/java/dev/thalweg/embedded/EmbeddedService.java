@@ -574,7 +574,7 @@ public final class EmbeddedService implements AutoCloseable {
         /**
          * Starts the service, and waits until it listens. Tables are created or updated.
          *
-         * @throws IllegalStateException if the tenant or the place for the documents is missing
+         * @throws IllegalStateException without a tenant, a place for the documents, Vert.x 5 or Netty 4.2
          * @throws ServerException if the port, the folder or the database cannot be used. Nothing is left open
          */
         public EmbeddedService start() throws ServerException {
@@ -588,6 +588,7 @@ public final class EmbeddedService implements AutoCloseable {
             if (cluster != null && !postgres) {
                 throw new IllegalStateException("the instances of a cluster share a database: call postgres");
             }
+            Libraries.requireVersions(Builder.class.getClassLoader());
             List<String> keys = previousKey == null ? List.of(key) : List.of(key, previousKey);
             ServerSettings settings = changes.apply(base.withBriefHealth()
                     .withOptions(base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));

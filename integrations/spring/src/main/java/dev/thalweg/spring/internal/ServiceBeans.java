@@ -24,6 +24,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /** The service, and the beans that use it. */
 @Configuration(proxyBeanMethods = false)
@@ -38,6 +39,15 @@ public final class ServiceBeans {
         }
     }
 
+    /* The reactive contexts are in other packages in Spring Boot 3 and 4. */
+    static final class OnReactive implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return ClassUtils.getAllInterfacesAsSet(context.getResourceLoader()).stream()
+                    .anyMatch(type -> type.getSimpleName().endsWith("ReactiveWebApplicationContext"));
+        }
+    }
+
     /* Spring Boot 4 finds the module for Jackson 3 by itself. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "com.fasterxml.jackson.databind.Module")
@@ -46,6 +56,19 @@ public final class ServiceBeans {
         @ConditionalOnMissingBean
         ThalwegJackson2Module thalwegJackson2Module() {
             return new ThalwegJackson2Module();
+        }
+    }
+
+    /* No error, because such an application can use the client and the service with a token endpoint of its own. */
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(OnReactive.class)
+    @Lazy(false)
+    static final class WebFlux {
+        WebFlux() {
+            LogFactory.getLog(ServiceBeans.class).warn("This is a WebFlux application, but the routes of Thalweg's"
+                    + " starter need Spring MVC: its endpoints for pages, webhooks and shared port do not"
+                    + " exist here. Use Spring MVC, or give pages their tokens from a route of your own with"
+                    + " dev.thalweg.jvm.TokenIssuer and thalweg.key.");
         }
     }
 

@@ -29,6 +29,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 
 class SetupTest {
@@ -68,6 +69,15 @@ class SetupTest {
             assertThat(analysis.getDescription() + " " + analysis.getAction()).contains(expected)
                     .doesNotContain("hidden");
         });
+    }
+
+    @Test
+    void aWebFluxApplicationStartsWithoutRoutesAndIsWarned() {
+        new ReactiveWebApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class))
+                .withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0")
+                .run(context -> assertThat(context).hasSingleBean(ServiceBeans.WebFlux.class)
+                        .hasBean("thalwegClient").doesNotHaveBean("thalwegRoutes"));
     }
 
     @Test
