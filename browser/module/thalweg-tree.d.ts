@@ -213,6 +213,11 @@ export class TreeStatus {
 export class TreeViewConfiguration<const S = ImplicitFieldSchema> {
     /** @param options.schema what the root may be */
     constructor(options: { readonly schema: S & ImplicitFieldSchema });
+    /**
+     * @param options.initial what views show while the document has no content for the tree. The first edit stores it.
+     *        Clients that have the same value keep their edits, whoever is first
+     */
+    constructor(options: { readonly schema: S & ImplicitFieldSchema; readonly initial: InsertableContent<S> });
     readonly schema: S;
 }
 

@@ -60,9 +60,10 @@ export function selectionStore(source: ValueSource, select: Select | undefined, 
 
 /**
  * Returns the store of the root of a tree. A document with an older schema is shown as it is, and upgraded with the first
- * edit. Reading throws if the stored schema allows more than the view.
+ * edit. Reading throws if the stored schema allows more than the view. The value is undefined for a tree that is not
+ * initialized, unless the configuration has an `initial` value.
  */
 export function treeStore<S>(tree: SharedTree, configuration: TreeViewConfiguration<S>): Store<NodeFromSchema<S>> {
     const view = tree.viewWith(configuration, { upgradeOnWrite: true });
-    return storeOf((changed) => view.on("rootChanged", changed), () => view.root);
+    return storeOf((changed) => view.on("rootChanged", changed), () => (view.compatibility.canInitialize ? undefined as NodeFromSchema<S> : view.root));
 }

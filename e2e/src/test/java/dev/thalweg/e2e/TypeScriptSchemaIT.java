@@ -63,6 +63,9 @@ class TypeScriptSchemaIT {
             parts.object("part " + number++, type);
         }
         return List.of(parts.tree("plan", PLAN), parts.tree("archive", ARCHIVE),
+                parts.tree("added", PLAN, new Plan(List.of(new Group("Deck", List.of(new Task("t", Status.OPEN,
+                        Optional.of(Status.DONE), List.of(Status.DONE), Map.of("a b", 1), JsonValue.of(true),
+                        Optional.empty())), Optional.empty(), Map.of())), Optional.of(new SharedTree(true)))),
                 parts.map("repairs", RecordCodecs.of(Repair.class)), parts.cell("title", Codecs.STRING));
     });
 
@@ -118,6 +121,8 @@ class TypeScriptSchemaIT {
                 const values: readonly marked.Status[] = marked.Task.formats.usual;
                 console.log(values.join(), marked.Repair.formats.due, marked.Leak.formats.litres);
                 console.log(JSON.stringify(other.plan.storedSchema));
+                const added = document.initialObjects.added.viewWith(configurations.added).root.items[0];
+                console.log(Tree.is(added, Group) && Tree.is(added.items[0], Task) && added.items[0].usual);
                 service.close();
                 """.formatted(repair.toJson()));
 
@@ -125,7 +130,7 @@ class TypeScriptSchemaIT {
                 "--target", "es2022", "--module", "nodenext", "program.ts").folder(folder).run()).isEmpty();
         List<String> lines = ProcessCommand.of("node", "program.js").folder(folder).run().lines().toList();
 
-        assertThat(lines).hasSize(7);
+        assertThat(lines).hasSize(8);
         assertThat(lines.get(0)).startsWith("tree \"plan\" cannot be viewed");
         assertThat(lines.get(1)).isEqualTo("\"status\" in plan.Task allows [string], but not number");
         assertThat(lines.get(2)).isEqualTo("DONE decoded notDecoded");
@@ -133,6 +138,7 @@ class TypeScriptSchemaIT {
         assertThat(TreeSchema.read(JsonValue.parse(lines.get(4)))).isEqualTo(ARCHIVE.schema());
         assertThat(lines.get(5)).isEqualTo("OPEN,DONE date integer");
         assertThat(lines.get(6)).isEqualTo(lines.get(3));
+        assertThat(lines.get(7)).isEqualTo("DONE");
 
         // The generated JavaScript replaces what the compiler has written.
         TypeScriptSchema.of(TYPE).asJavaScript().write(folder.resolve("schema.js"));

@@ -201,8 +201,10 @@ final class DocumentMigration<T> {
     }
 
     private boolean changes(Container container) {
+        // The type gives trees their initial values, which is no change.
+        T parts = migration.type.in(container);
         List<Object> before = content(container);
-        apply(container);
+        migration.function.accept(id, parts);
         return !content(container).equals(before);
     }
 

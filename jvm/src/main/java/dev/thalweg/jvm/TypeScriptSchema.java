@@ -97,7 +97,9 @@ public final class TypeScriptSchema {
                     + (part.codec() == null ? structure : codecs.of(part.codec()) + ".in(" + structure + ")"));
             if (part.root() != null) {
                 configurations.add(key + ": new " + source.imported("TreeViewConfiguration") + "({ schema: "
-                        + trees.root(part.root()) + " })");
+                        + trees.root(part.root())
+                        + (part.initial() == null ? "" : ", initial: " + trees.value(part.root(), part.initial()))
+                        + " })");
             }
         }
         source.declare("export const schema = { " + (release == 0 ? "" : "release: " + release + ", ")

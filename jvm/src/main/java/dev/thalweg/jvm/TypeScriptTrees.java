@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the classes of trees, with the stored names that the Java types have. */
@@ -52,6 +54,38 @@ final class TypeScriptTrees {
             }
         });
         return allowed(type, null, false);
+    }
+
+    /** Returns the expression for content of a type that {@link #root} has declared. */
+    String value(TreeType<?> declared, TreeContent content) {
+        return switch (content) {
+            case TreeContent.Json leaf -> leaf.value().toJson();
+            case TreeContent.Elements array -> {
+                TreeType<?> element = of(variant(declared, array.type())).children().get(0);
+                yield constructed(array.type(), array.elements().stream().map(each -> value(element, each))
+                        .collect(Collectors.joining(", ", "[", "]")));
+            }
+            case TreeContent.Fields node -> {
+                TreeType<?> type = variant(declared, node.type());
+                Map<String, String> properties = nodes.get(node.type()) instanceof NodeSchema.ObjectNode object
+                        ? properties(of(type), object) : Map.of();
+                List<String> members = new ArrayList<>();
+                // The order of an application's map can differ between runs.
+                new TreeMap<>(node.fields()).forEach((key, child) -> members
+                        .add(TypeScriptSource.property(properties.getOrDefault(key, key)) + ": "
+                                + value(Objects.requireNonNull(Declarations.get().child(type, key)), child)));
+                yield constructed(node.type(), members.isEmpty() ? "{}" : "{ " + String.join(", ", members) + " }");
+            }
+        };
+    }
+
+    private String constructed(String type, String content) {
+        return classes.containsKey(type) ? "new " + classes.get(type) + "(" + content + ")" : content;
+    }
+
+    private static TreeType<?> variant(TreeType<?> type, String name) {
+        return !of(type).union() ? type : variant(of(type).children().stream()
+                .filter(each -> of(each).names().contains(name)).findFirst().orElseThrow(), name);
     }
 
     private static Composition of(TreeType<?> type) {
@@ -143,18 +177,10 @@ final class TypeScriptTrees {
     /* Adds the class of each property to `values`: that of the elements for a list. */
     private String fields(Composition type, NodeSchema.ObjectNode object, String factory, boolean recursive,
             Map<String, Class<?>> values) {
-        Map<String, String> properties = new HashMap<>();
-        if (RecordClass.isRecord(type.values())) {
-            new RecordClass<>(type.values()).fields()
-                    .forEach(field -> properties.put(field.key(), field.name()));
-        }
-        // A type that was composed by hand may have other fields than its record.
-        boolean derived = properties.keySet().equals(object.fields().keySet());
+        Map<String, String> properties = properties(type, object);
         List<String> members = new ArrayList<>();
         object.fields().forEach((key, field) -> {
-            // An identifier has no options, so its property is its key.
-            String property = derived && field.kind() != FieldSchema.Kind.IDENTIFIER
-                    ? properties.getOrDefault(key, key) : key;
+            String property = properties.getOrDefault(key, key);
             TreeType<?> child = type.children().get(members.size());
             values.put(property, of(of(child).values() == List.class ? of(child).children().get(0) : child).values());
             String types = allowed(child, factory, recursive);
@@ -167,6 +193,25 @@ final class TypeScriptTrees {
             });
         });
         return TypeScriptSource.block(members);
+    }
+
+    /* Returns the properties by stored key. A key that is missing is its own property. */
+    private static Map<String, String> properties(Composition type, NodeSchema.ObjectNode object) {
+        Map<String, String> properties = new HashMap<>();
+        if (RecordClass.isRecord(type.values())) {
+            new RecordClass<>(type.values()).fields().forEach(field -> properties.put(field.key(), field.name()));
+        }
+        // A type that was composed by hand may have other fields than its record.
+        if (!properties.keySet().equals(object.fields().keySet())) {
+            return Map.of();
+        }
+        // An identifier has no options, so its property is its key.
+        object.fields().forEach((key, field) -> {
+            if (field.kind() == FieldSchema.Kind.IDENTIFIER) {
+                properties.remove(key);
+            }
+        });
+        return properties;
     }
 
     private String factory(String scope) {

@@ -42,6 +42,9 @@ final class JsSharedTree extends JsChannel<TreeEvent> {
         if (!(configuration instanceof JsTreeConfiguration given)) {
             throw new IllegalArgumentException("configuration must be a TreeViewConfiguration");
         }
+        if (given.initial != null) {
+            tree.initializeOnWrite(given.types.stored(), given.initial);
+        }
         ViewSchema schema = JsClient.truthy(Js.member(options, "upgradeOnWrite")) ? upgrading(given.types)
                 : given.types;
         return new JsTreeView(tree, () -> schema);

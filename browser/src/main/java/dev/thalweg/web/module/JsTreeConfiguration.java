@@ -1,5 +1,7 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.dds.tree.TreeContent;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -9,6 +11,8 @@ import org.teavm.jso.JSProperty;
 @JSClass(name = "TreeViewConfiguration")
 final class JsTreeConfiguration {
     final ViewSchema types;
+    @Nullable
+    TreeContent initial;
     private final JSObject declared;
 
     @JSExport
@@ -16,6 +20,8 @@ final class JsTreeConfiguration {
         Errors.install();
         declared = Js.member(options, "schema");
         types = ViewSchema.of(TreeType.Field.read("", declared, "schema"));
+        TreeInput.with(input -> initial = TreeItem
+                .contentOrNull(input.child(Js.member(options, "initial"), types.root(), "the root")));
     }
 
     @JSExport

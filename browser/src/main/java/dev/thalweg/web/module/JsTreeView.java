@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonNull;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
@@ -66,7 +67,7 @@ final class JsTreeView {
         compare();
         TreeInput.with(input -> {
             Object child = input.child(root, schema.root(), "the root");
-            initial = tree.initialized() || !input.hasObjects() ? null : child;
+            initial = !input.hasObjects() || hasStoredRoot() ? null : child;
             try {
                 tree.initialize(schema.stored(), TreeItem.contentOrNull(child));
             } finally {
@@ -116,8 +117,13 @@ final class JsTreeView {
         listeners.clear();
     }
 
+    /* The snapshot leaves out the initial value of a configuration. */
+    private boolean hasStoredRoot() {
+        return !(tree.snapshot() instanceof JsonNull);
+    }
+
     private void bindInitial() {
-        if (initial != null && tree.initialized()) {
+        if (initial != null && hasStoredRoot()) {
             Object child = initial;
             initial = null;
             TreeItem.bind(child, tree.root(), schema);

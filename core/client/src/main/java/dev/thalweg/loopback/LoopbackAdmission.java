@@ -111,6 +111,9 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             batch = replica(document, rules != null).prepare(messages);
             decision = Decision.of(batch.problem());
             if (decision instanceof Decision.Accept) {
+                if (rules != null) {
+                    rules.prepare(document.documentId, batch);
+                }
                 SuggestionDecisions suggestions = SuggestionDecisions.watch(batch);
                 decision = PartLimits.check(client, messages, batch, null);
                 if (decision instanceof Decision.Accept && rules != null) {

@@ -38,6 +38,9 @@ interface LoopbackChecks {
     /** Returns whether a document has rules. */
     boolean applies(String documentId);
 
+    /** Called before any check applies a batch of a document that has rules. */
+    void prepare(String documentId, Replica.Batch batch);
+
     /** Passes a batch to the rules of a document that has some. Throws what a rule throws. */
     Decision check(String documentId, Replica.Batch batch, Client client);
 

@@ -91,6 +91,11 @@ final class LoopbackRules implements LoopbackChecks {
     }
 
     @Override
+    public void prepare(String documentId, Replica.Batch batch) {
+        rules.of(documentId).prepare(batch);
+    }
+
+    @Override
     public Decision check(String documentId, Replica.Batch batch, Client client) {
         return rules.of(documentId).check(batch, new EditAuthor(client.user(), client.scopes()));
     }

@@ -12,6 +12,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.internal.Declarations;
@@ -203,15 +204,15 @@ public final class DocumentType<T> {
 
         /** Returns an initial object. */
         public <C extends SharedObject<?, ?>> C object(String key, ChannelType<C> type) {
-            return find(key, type, null, null);
+            return find(key, type, null, null, null);
         }
 
         private <C extends SharedObject<?, ?>> C find(String key, ChannelType<C> type, @Nullable Codec<?> codec,
-                @Nullable TreeType<?> root) {
+                @Nullable TreeType<?> root, @Nullable TreeContent initial) {
             if (container != null && (!lenient || PartTypes.has(container, key, type))) {
                 return container.object(key, type);
             }
-            declared.add(new Declarations.Part(key, type, codec, root));
+            declared.add(new Declarations.Part(key, type, codec, root, initial));
             return type.create(key, "declared");
         }
 
@@ -222,27 +223,40 @@ public final class DocumentType<T> {
 
         /** Returns a map whose values have one type. */
         public <V> TypedMap<V> map(String key, Codec<V> codec) {
-            return TypedMap.over(find(key, SharedMap.TYPE, codec, null), codec);
+            return TypedMap.over(find(key, SharedMap.TYPE, codec, null, null), codec);
         }
 
         /** Returns a directory whose own values have one type. */
         public <V> TypedMap<V> directory(String key, Codec<V> codec) {
-            return TypedMap.over(find(key, SharedDirectory.TYPE, codec, null), codec);
+            return TypedMap.over(find(key, SharedDirectory.TYPE, codec, null, null), codec);
         }
 
         /** Returns an OR-map whose registers have one type. */
         public <V> TypedMap<V> registers(String key, Codec<V> codec) {
-            return TypedMap.over(find(key, SharedOrMap.REGISTER, codec, null), codec);
+            return TypedMap.over(find(key, SharedOrMap.REGISTER, codec, null, null), codec);
         }
 
         /** Returns a tree whose root has a type. */
         public <V> TypedTree<V> tree(String key, TreeType<V> type) {
-            return new TypedTree<>(find(key, SharedTree.TYPE, null, type), type, release > 0);
+            return new TypedTree<>(find(key, SharedTree.TYPE, null, type, null), type, release > 0);
+        }
+
+        /**
+         * Returns a tree that has an initial value. All readers, including rules and pages with the generated schema, see
+         * that value until the tree's first edit stores it. See {@link SharedTree#initializeOnWrite}.
+         *
+         * @param initial must be the same in all processes, so it cannot contain the present time, for example
+         */
+        public <V> TypedTree<V> tree(String key, TreeType<V> type, V initial) {
+            TreeContent content = type.content(initial);
+            SharedTree tree = find(key, SharedTree.TYPE, null, type, content);
+            tree.initializeOnWrite(type.schema(), content);
+            return new TypedTree<>(tree, type, release > 0);
         }
 
         /** Returns a cell whose value has one type. */
         public <V> TypedCell<V> cell(String key, Codec<V> codec) {
-            return TypedCell.over(find(key, SharedCell.TYPE, codec, null), codec);
+            return TypedCell.over(find(key, SharedCell.TYPE, codec, null, null), codec);
         }
     }
 }

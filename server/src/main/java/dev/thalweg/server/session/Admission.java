@@ -202,6 +202,7 @@ final class Admission {
             running = call;
         }
         try {
+            context.replicas().checks().forEach(check -> check.prepare(submission));
             for (BatchCheck check : context.replicas().checks()) {
                 Decision decision = check.check(submission);
                 if (!(decision instanceof Decision.Accept)) {

@@ -47,6 +47,9 @@ public final class Settings {
     /* Kubernetes adds these to the containers of a namespace with a service named thalweg. */
     private static final Pattern KUBERNETES = Pattern.compile(
             "THALWEG_(\\w+_)?(SERVICE_HOST=|SERVICE_PORT\\w*=|PORT_\\d+_\\w+=|PORT=\\w+://).*", Pattern.DOTALL);
+    /* The properties of the Spring Boot starter. An application and the service's commands often share an environment. */
+    private static final Pattern STARTER = Pattern
+            .compile("THALWEG_(KEY|URL|PUBLIC_?URL|PATH|USER|TOKEN_?LIFETIME|WEBHOOK_?SECRET|EMBEDDED_\\w+)");
 
     /**
      * A value that is not from the command line.
@@ -261,6 +264,9 @@ public final class Settings {
                     && !KUBERNETES.matcher(name + "=" + value).matches()) {
                 String setting = Names.ofVariable(name);
                 OptionSpec option = options.get(setting);
+                if (option == null && STARTER.matcher(name).matches()) {
+                    continue;
+                }
                 String source = "variable " + name;
                 // An environment file of Docker keeps the quotes around a list.
                 add(setting, option != null && option.isMultiValue()

@@ -213,6 +213,11 @@ class SettingsTest {
     }
 
     @Test
+    void passesOverTheVariablesOfTheSpringBootStarter() throws Exception {
+        assertThat(run(Map.of("THALWEG_KEY", "secret", "THALWEG_EMBEDDED_CLUSTER_PORT", "7072"))).isZero();
+    }
+
+    @Test
     void reportsUnknownAndInvalidSettings() throws Exception {
         fails("variable THALWEG_MAX_SOKETS: there is no setting 'max-sokets'; did you mean THALWEG_MAX_SOCKETS?",
                 Map.of("THALWEG_MAX_SOKETS", "1"));

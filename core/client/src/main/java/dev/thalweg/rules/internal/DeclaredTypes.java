@@ -1,7 +1,9 @@
 package dev.thalweg.rules.internal;
 
+import dev.thalweg.container.Container;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.dds.tree.internal.UnnamedTypes;
@@ -25,6 +27,9 @@ final class DeclaredTypes {
     private final Map<String, Declarations.Part> parts = new HashMap<>();
     /* The types of all objects, arrays and maps. */
     private final List<TreeType<?>> inner = new ArrayList<>();
+    private final List<Initial> initial = new ArrayList<>();
+
+    private record Initial(String part, TreeSchema schema, TreeContent root) {}
 
     DeclaredTypes(DocumentType<?> type) {
         List<Declarations.Part> declared = Declarations.get().parts(type);
@@ -33,6 +38,9 @@ final class DeclaredTypes {
             parts.put(part.key(), part);
             if (part.root() != null) {
                 add(part.root(), visited);
+                if (part.initial() != null) {
+                    initial.add(new Initial(part.key(), part.root().schema(), part.initial()));
+                }
             }
         }
     }
@@ -49,6 +57,15 @@ final class DeclaredTypes {
 
     private static boolean isLeaf(Declarations.Composition type) {
         return SchemaRules.isLeaf(type.names().get(0));
+    }
+
+    /** Gives the trees of a document their declared initial values. */
+    void showInitial(Container container) {
+        for (Initial each : initial) {
+            if (container.initialObjects().get(each.part) instanceof SharedTree tree) {
+                tree.initializeOnWrite(each.schema, each.root);
+            }
+        }
     }
 
     /** Returns the type of the root of a part, or null if it is no typed tree. */

@@ -56,6 +56,14 @@ public final class Rules {
         return some.isEmpty() ? NONE : new Rules(some);
     }
 
+    /**
+     * Must be called before any check applies a batch. The first edit of a tree then appears as a change of its initial
+     * value, and not as the addition of all its nodes.
+     */
+    public void prepare(Replica.Batch batch) {
+        rules.forEach(each -> each.declared.showInitial(batch.replica().container()));
+    }
+
     /** Applies a batch to its replica, and passes it to all of these rules. Throws what a rule throws. */
     public Decision check(Replica.Batch batch, EditAuthor author) {
         BatchChanges changes = ChangeRecorder.apply(batch);

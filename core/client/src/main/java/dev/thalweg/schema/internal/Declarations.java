@@ -1,6 +1,7 @@
 package dev.thalweg.schema.internal;
 
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DocumentType;
@@ -17,10 +18,12 @@ public abstract class Declarations {
     /**
      * An initial object.
      *
-     * @param codec of its values, or null if it has none
-     * @param root  the type of a tree's root, or null if it has none
+     * @param codec   of its values, or null if it has none
+     * @param root    the type of a tree's root, or null if it has none
+     * @param initial what the tree shows until it is stored, or null
      */
-    public record Part(String key, ChannelType<?> type, @Nullable Codec<?> codec, @Nullable TreeType<?> root) {}
+    public record Part(String key, ChannelType<?> type, @Nullable Codec<?> codec, @Nullable TreeType<?> root,
+            @Nullable TreeContent initial) {}
 
     /**
      * What a tree type consists of.

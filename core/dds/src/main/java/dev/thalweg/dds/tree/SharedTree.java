@@ -56,7 +56,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return kernel.schema();
     }
 
-    /** Returns whether some client has initialized the tree. */
+    /** Returns whether some client has initialized the tree, or it shows the content of {@link #initializeOnWrite}. */
     public boolean initialized() {
         return !schema().nodes().isEmpty() || schema().root().kind() != FieldSchema.Kind.FORBIDDEN;
     }
@@ -67,18 +67,30 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     }
 
     /**
-     * Sets the first schema and content. If several clients do so concurrently, the first one wins, and the others lose
-     * the edits that they have made meanwhile. It is best done before the document is attached.
+     * Sets the first schema and content. If several clients do so concurrently, the first one wins. The others keep
+     * the edits that they have made meanwhile if their content was the same, apart from generated identifiers, and
+     * otherwise lose them. It is best done before the document is attached.
      *
      * @param root null if the root is optional and empty
      * @throws IllegalStateException    if the tree is initialized, or during a transaction
      * @throws IllegalArgumentException if the content violates the schema
      */
     public void initialize(TreeSchema schema, @Nullable TreeContent root) {
-        if (initialized()) {
+        if (initialized() && !kernel.showsInitial()) {
             throw new IllegalStateException("tree " + ChannelDriver.name(this) + " is already initialized");
         }
         edit(editor -> editor.initialize(schema, root));
+    }
+
+    /**
+     * Lets this client see a schema and a content for as long as the document has none for the tree, also without the right
+     * to write. The first edit stores them, unless {@link #initialize} stores others. Of clients that declare the same
+     * content, only the first stores it, and all keep their edits. Only the first call has an effect.
+     *
+     * @throws IllegalArgumentException if the tree is not initialized, and the content violates the schema
+     */
+    public void initializeOnWrite(TreeSchema schema, TreeContent root) {
+        kernel.initializeOnWrite(schema, root);
     }
 
     /**

@@ -32,6 +32,9 @@ public interface BatchCheck {
     record Submission(DocumentKey document, String clientId, Client client, TokenClaims claims,
             List<SequencedMessage> messages, Replica.@Nullable Batch edit, @Nullable Decision unreadable) {}
 
+    /** Called before any check is asked, and so before the batch is applied. */
+    default void prepare(Submission submission) {}
+
     /** Decides on a batch. The replica must not be used after the call. */
     Decision check(Submission submission) throws Exception;
 }

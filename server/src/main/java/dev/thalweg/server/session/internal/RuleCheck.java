@@ -57,6 +57,14 @@ public final class RuleCheck implements BatchCheck {
     }
 
     @Override
+    public void prepare(Submission submission) {
+        Replica.Batch edit = submission.edit();
+        if (edit != null) {
+            rules.of(submission.document().documentId()).prepare(edit);
+        }
+    }
+
+    @Override
     public Decision check(Submission submission) {
         Rules own = rules.of(submission.document().documentId());
         Replica.Batch edit = submission.edit();

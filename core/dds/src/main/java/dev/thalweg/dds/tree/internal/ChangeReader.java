@@ -119,7 +119,8 @@ final class ChangeReader {
     private void build(Name name, Node node) {
         if (name.built == null) {
             // When a summary is loaded, its trees have been taken out of the forest again.
-            name.built = name.tree == null ? node : name.tree;
+            name.built = name.tree != null ? name.tree : forest.adopting == null ? node : forest.adopting.adopt(node);
+            forest.adopting = null;
             forest.set(name.built, null, null);
         }
         change.builds.add(name);

@@ -20,6 +20,11 @@ public final class Editor {
     /** The commit that the edits undo or redo, or null. */
     @Nullable
     Commit reverted;
+    /** The nodes that stand for the content of the next edit, or null to build them. */
+    @Nullable
+    Node reused;
+    /** Whether the commit initializes the tree. */
+    boolean initializes;
     private final Forest forest;
     private final Contents contents;
     private final Duplicates duplicates;
@@ -53,6 +58,7 @@ public final class Editor {
         before = StoredSchema.of(optional ? schema
                 : new TreeSchema(new FieldSchema(FieldSchema.Kind.OPTIONAL, schema.root().types()), schema.nodes()));
         after = optional ? null : StoredSchema.of(schema);
+        initializes = true;
         forest.apply(Change.of(before), false, log);
         if (root != null) {
             setRoot(root);
@@ -104,7 +110,7 @@ public final class Editor {
             }
             allowed = field.types();
         }
-        Node node = content == null ? null : contents.build(content, allowed, owner.type(), key);
+        Node node = content == null || reused != null ? reused : contents.build(content, allowed, owner.type(), key);
         Slot slot = owner.slot(key);
         if (node != null) {
             build(node, slot, revision.fresh());

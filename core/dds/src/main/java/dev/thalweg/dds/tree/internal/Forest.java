@@ -36,6 +36,9 @@ final class Forest {
     boolean cycleMet;
     @Nullable
     Reading reading;
+    /** While another client's initialization is read: what may have the same nodes. */
+    @Nullable
+    InitialContent adopting;
     private final Map<String, String> strings = new HashMap<>();
 
     /** Returns one instance for all equal types and field keys, of which there are few. */

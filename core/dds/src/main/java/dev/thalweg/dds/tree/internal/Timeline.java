@@ -29,6 +29,9 @@ final class Timeline {
     Set<Node> written;
     /** The nodes that the pending commits remove. Valid unless {@link #written} is null. */
     final Set<Node> detaching = new HashSet<>();
+    /** Has applied the {@link InitialContent} on top of this client's view, or null if that is not shown. */
+    @Nullable
+    Editor initial;
     int minimum;
     /** The sequence number of the last commit that another client made. */
     int lastRemote;
@@ -85,8 +88,17 @@ final class Timeline {
         return end() - applied + pending.size();
     }
 
+    /** Takes the initial content out of the view. */
+    void hideInitial() {
+        if (initial != null) {
+            initial.finish();
+            initial = null;
+        }
+    }
+
     /** Shows the trunk before an index. */
     void showTrunk(int index) {
+        hideInitial();
         promote();
         while (!overlay.isEmpty()) {
             forest.revert(overlay.removeLast().log, 0);
@@ -113,6 +125,7 @@ final class Timeline {
     }
 
     private void show(Session session, int reference, boolean local) {
+        hideInitial();
         int base = after(reference);
         promote();
         boolean same = session == viewer && local == own && applied >= base && onlyBy(session, base, applied);
@@ -146,6 +159,7 @@ final class Timeline {
 
     /** Gives a commit whose changes are about to be applied one by one the next position. */
     void begin(Commit commit) {
+        hideInitial();
         commit.revision.order = applied + overlay.size() + 1;
     }
 

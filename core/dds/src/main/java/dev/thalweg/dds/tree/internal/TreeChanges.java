@@ -9,6 +9,7 @@ import dev.thalweg.dds.internal.ChangeSink.Position;
 import dev.thalweg.dds.internal.ChangeSink.Value;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -61,8 +62,7 @@ public final class TreeChanges implements Describer {
         this.kernel = kernel;
         this.forest = forest;
         this.sink = sink;
-        kernel.settle();
-        schema = forest.schema;
+        schema = storedSchema();
         kernel.journals = ended -> ended.forEach((place, before) -> {
             if (!journal.containsKey(place)) {
                 journal.put(place, before);
@@ -131,10 +131,14 @@ public final class TreeChanges implements Describer {
         }
     }
 
+    private StoredSchema storedSchema() {
+        return kernel.showsInitial() ? StoredSchema.of(TreeSchema.EMPTY) : forest.schema;
+    }
+
     /* Nodes are read with the stored schema, so one that allows less changes them for the clients that load later. */
     private void schemaChange() {
         StoredSchema before = schema;
-        schema = forest.schema;
+        schema = storedSchema();
         if (!Objects.equals(before, schema)) {
             boolean first = before.schema().nodes().isEmpty();
             sink.changed(Kind.SCHEMA, List.of(), -1, first ? Value.NONE : Value.of(before.json()),

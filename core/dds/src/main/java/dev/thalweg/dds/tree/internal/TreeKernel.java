@@ -16,6 +16,7 @@ import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
@@ -106,6 +107,7 @@ public final class TreeKernel
     private final Contents contents;
     private final Duplicates duplicates;
     private final EarlyEncoding early;
+    private final InitialContent initial;
     private @Nullable Host host;
     private @Nullable Editor editor;
     private @Nullable StoredSchema watchedSchema;
@@ -136,6 +138,7 @@ public final class TreeKernel
         contents = new Contents(forest, revisions);
         duplicates = new Duplicates(timeline, retention);
         early = new EarlyEncoding(timeline);
+        initial = new InitialContent(timeline, contents, duplicates);
     }
 
     /**
@@ -189,6 +192,23 @@ public final class TreeKernel
             timeline.showOwn(reference);
             settled = timeline.after(reference) == timeline.end();
         }
+        if (editor == null) {
+            initial.show();
+        }
+    }
+
+    /** Sets what the tree shows while it is not initialized, and stores with its first edit. */
+    public void initializeOnWrite(TreeSchema schema, TreeContent root) {
+        if (readable) {
+            initial.declare(schema, root);
+            settle();
+        }
+    }
+
+    /** Returns whether the nodes and the schema are those of {@link #initializeOnWrite}, and not stored. */
+    public boolean showsInitial() {
+        settle();
+        return timeline.initial != null;
     }
 
     /** Returns about how many commits {@link #settle} has to revert or apply. */
@@ -306,6 +326,7 @@ public final class TreeKernel
         }
         settle();
         tidy();
+        Commit first = showsInitial() ? new Commit(revisions.generate(), host().reference()) : null;
         Commit commit = new Commit(revisions.generate(), host().reference());
         Editor running = new Editor(forest, contents, duplicates, commit.revision);
         editor = running;
@@ -320,6 +341,15 @@ public final class TreeKernel
         if (commit.changes.isEmpty()) {
             return null;
         }
+        if (first != null && !running.initializes) {
+            first.changes = initial.store(first.revision);
+            submit(first);
+        }
+        submit(commit);
+        return commit;
+    }
+
+    private void submit(Commit commit) {
         TreeOperation operation = encode(commit, ChangeWriter.Purpose.EDIT);
         commit.firstOrder = commit.revision.order;
         addPending(commit);
@@ -334,7 +364,6 @@ public final class TreeKernel
                 timeline.rollback();
             }
         }
-        return commit;
     }
 
     @Override
@@ -374,6 +403,7 @@ public final class TreeKernel
     @Override
     public List<TreeEvent> detached(ChannelOperation operation) {
         submitting = null;
+        initial.sequenced();
         timeline.acknowledge(0);
         timeline.trim();
         return List.of();
@@ -408,6 +438,7 @@ public final class TreeKernel
             host().changing();
             receive(commit != null && commit.sentAs != null ? commit.sentAs : operation.toJson(), context, commit);
         }
+        initial.sequenced();
         timeline.minimum = Math.max(timeline.minimum, context.minimumSequenceNumber());
         timeline.trim();
         if (!known || retention.due()) {
@@ -535,13 +566,13 @@ public final class TreeKernel
 
     @Override
     public JsonValue snapshot() {
-        Node root = readable ? root() : null;
+        Node root = readable && !showsInitial() ? root() : null;
         return root == null ? JsonNull.NULL : Contents.toJson(root);
     }
 
     @Override
     public JsonValue typedSnapshot() {
-        Node root = readable ? root() : null;
+        Node root = readable && !showsInitial() ? root() : null;
         return root == null ? JsonNull.NULL : Contents.toTypedJson(root);
     }
 
@@ -585,6 +616,7 @@ public final class TreeKernel
             }
             timeline.show(author, reference);
             boolean local = own != null && repetition.identify(own, json, author, reference);
+            forest.adopting = own == null && initial.uninitialized() ? initial : null;
             Commit commit = decode(json, reference, false);
             commit.local = local;
             if (own == null) {
@@ -595,6 +627,8 @@ public final class TreeKernel
             repetition.keep();
         } catch (ProtocolException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
+        } finally {
+            forest.adopting = null;
         }
     }
 
