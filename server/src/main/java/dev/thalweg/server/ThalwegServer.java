@@ -29,6 +29,7 @@ import dev.thalweg.server.http.internal.rest.Erasures;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Restores;
+import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.session.Documents;
@@ -270,7 +271,7 @@ public final class ThalwegServer implements AutoCloseable {
         } catch (ExecutionException e) {
             server.close();
             throw new ServerException("cannot listen on " + server.options.host() + ":" + server.options.port() + ": "
-                    + e.getMessage(), e);
+                    + e.getMessage(), new StartFailure(StartFailure.Kind.ADDRESS, e));
         } catch (InterruptedException | TimeoutException e) {
             server.close();
             throw new ServerException("the server did not start within " + START_SECONDS + " s", e);

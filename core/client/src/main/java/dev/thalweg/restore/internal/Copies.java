@@ -6,6 +6,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaParts;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -39,7 +40,7 @@ final class Copies {
         if (anyRemoved) {
             Map<String, String> before = paths;
             paths = new HashMap<>(before);
-            if (!same(then.snapshot(), now.snapshot())) {
+            if (!same(PositionalKernel.comparable(then), PositionalKernel.comparable(now))) {
                 paths = before;
             }
         }
@@ -102,7 +103,7 @@ final class Copies {
         // Noted first, because structures can refer to each other.
         paths.put(path, otherPath);
         return one.object().type().equals(other.object().type())
-                && same(one.object().snapshot(), other.object().snapshot());
+                && same(PositionalKernel.comparable(one.object()), PositionalKernel.comparable(other.object()));
     }
 
     private boolean isStoreCopy(String path, String otherPath) {

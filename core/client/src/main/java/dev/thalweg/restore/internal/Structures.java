@@ -12,6 +12,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.OrMapMode;
@@ -310,9 +311,9 @@ final class Structures {
             }
             Lineage known = unrelated ? Lineage.empty() : lineage;
             String reason = Lineage.isNeeded(now) ? known.unknownBecause() : null;
-            JsonValue before = reason == null ? null : now.snapshot();
+            JsonValue before = reason == null ? null : PositionalKernel.comparable(now);
             edit(known);
-            if (before != null && !before.equals(now.snapshot())) {
+            if (before != null && !before.equals(PositionalKernel.comparable(now))) {
                 omit("concurrent edits of whatever had to be replaced as a whole, because " + reason);
             }
         }

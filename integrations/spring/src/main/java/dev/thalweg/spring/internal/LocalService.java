@@ -8,6 +8,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import java.nio.file.Path;
@@ -148,14 +149,13 @@ final class LocalService implements Service {
     }
 
     private static String action(ThalwegProperties.Embedded embedded, ServerException failure) {
-        String message = String.valueOf(failure.getMessage());
-        if (message.contains("the cluster")) {
-            return "Set thalweg.embedded.cluster.host and thalweg.embedded.cluster.port to an address of this machine"
-                    + " that the other instances can reach.";
-        }
-        if (message.startsWith("cannot listen")) {
-            return "Set thalweg.embedded.port to a free port, and thalweg.embedded.host to an address of this machine."
-                    + " In tests, use @ThalwegTest.";
+        if (failure.getCause() instanceof StartFailure cause) {
+            return switch (cause.kind()) {
+                case CLUSTER -> "Set thalweg.embedded.cluster.host and thalweg.embedded.cluster.port to an address of"
+                        + " this machine that the other instances can reach.";
+                case ADDRESS -> "Set thalweg.embedded.port to a free port, and thalweg.embedded.host to an address of"
+                        + " this machine. In tests, use @ThalwegTest.";
+            };
         }
         return embedded.database().url().isEmpty()
                 ? "Set thalweg.embedded.data to a folder that this process can write and no other one uses."

@@ -3,6 +3,7 @@ package dev.thalweg.embedded.internal;
 import dev.thalweg.embedded.internal.Shutdown.Part;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.http.EventLoops;
+import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
@@ -40,8 +41,12 @@ public final class EmbeddedNode {
         if (given == null) {
             shutdown.add(Part.EVENT_LOOPS, loops);
         }
-        InetAddress host = address.resolve(database);
-        cluster = address.port() == 0 ? listen(host, loops) : listen(host, address.port(), loops);
+        try {
+            InetAddress host = address.resolve(database);
+            cluster = address.port() == 0 ? listen(host, loops) : listen(host, address.port(), loops);
+        } catch (IOException e) {
+            throw new StartFailure(StartFailure.Kind.CLUSTER, e);
+        }
         shutdown.add(Part.CLUSTER, cluster);
     }
 
@@ -79,9 +84,9 @@ public final class EmbeddedNode {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause() == null ? null : e.getCause().getMessage(), e);
         } catch (TimeoutException e) {
-            throw new IOException("this instance has not joined the cluster within " + JOIN_SECONDS + " seconds. All"
-                    + " instances must reach each other at their addresses in the table cluster_node, and a production"
-                    + " service cannot be among them", e);
+            throw new StartFailure(StartFailure.Kind.CLUSTER, new IOException("this instance has not joined the cluster"
+                    + " within " + JOIN_SECONDS + " seconds. All instances must reach each other at their addresses in"
+                    + " the table cluster_node, and a production service cannot be among them", e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while joining the cluster", e);
