@@ -61,6 +61,9 @@ class InitialValueTest {
 
         var writer = open(service.client("Ben"), SECOND);
         writer.edit(tree -> tree.root().update(same -> same));
+        writer.edit(TypedTree::upgradeSchema);
+        assertThatThrownBy(() -> writer.edit(tree -> tree.tree().setRoot(null)))
+                .isInstanceOf(IllegalArgumentException.class);
         get(service.settled());
         assertThat(writer.<Object>read(tree -> tree.tree().snapshot())).isEqualTo(JsonNull.NULL);
         add(writer, "fix");
@@ -197,6 +200,36 @@ class InitialValueTest {
         get(draft.merge());
 
         assertThat(stored().actions()).containsExactlyInAnyOrder("page", "fix", "drafted");
+    }
+
+    @Test
+    void aFailedFirstEditStoresNothingAndAnUndoneOneLeavesTheValue() throws Exception {
+        var writer = open(service.client("Ben"), SECOND);
+        assertThatThrownBy(() -> writer.edit(tree -> {
+            actions(tree).add("failed");
+            throw new IllegalStateException("stop");
+        })).hasMessage("stop");
+        assertThat(value(writer).actions()).containsExactly("page");
+        assertThat(writer.<Object>read(tree -> tree.tree().snapshot())).isEqualTo(JsonNull.NULL);
+        add(writer, "undone");
+        assertThat(writer.undo()).isTrue();
+        synced(List.of(writer));
+
+        assertThat(stored().actions()).containsExactly("page");
+        assertThat(value(writer)).isEqualTo(stored());
+    }
+
+    @Test
+    void aRestoreOfAVersionBeforeTheFirstEditReportsTheTree() throws Exception {
+        var writer = open(service.client("Ben"), SECOND);
+        synced(List.of(writer));
+        int before = writer.sequenceNumber();
+        add(writer, "fix");
+        synced(List.of(writer));
+
+        assertThat(get(service.client("Ada").restore("d", before)).omitted()).singleElement().asString()
+                .startsWith("review: the tree");
+        assertThat(stored().actions()).containsExactly("page", "fix");
     }
 
     @Test

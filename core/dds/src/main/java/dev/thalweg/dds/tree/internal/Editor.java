@@ -65,6 +65,13 @@ public final class Editor {
         }
     }
 
+    /** Applies the schema that follows the root of {@link #initialize}, which otherwise only the commit does. */
+    void showFinalSchema() {
+        if (after != null) {
+            forest.apply(Change.of(after), false, log);
+        }
+    }
+
     /** Replaces the schema by one that allows more. */
     public void upgrade(TreeSchema schema) {
         requireAlone("the schema cannot be upgraded");

@@ -48,6 +48,7 @@ final class InitialContent {
         if (declared != null && uninitialized()) {
             content = null;
             timeline.initial = apply(new Revision(timeline.revisions.local(), 0), declared);
+            timeline.initial.showFinalSchema();
             root = forest.root.node;
             content = declared;
         }
