@@ -1,4 +1,4 @@
-// Threads of comments on a SharedString. The editors and React have subpaths of their own, because they are optional.
+// Threads of comments on a SharedString, or on fields and rows. The editors and React have subpaths of their own, because they are optional.
 
 import { randomId } from "../internal/hash.js";
 import { keepRaw } from "../internal/proxies.js";
@@ -6,10 +6,11 @@ import type { SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
-import type { Anchor } from "./following.js";
-import { addersOf, anchorsOf, authorIn } from "./shared.js";
-import { compareIds, firstOf, Store, type Quotation, type StoredThread } from "./store.js";
+import { mentionsOf, storedMentions } from "./mentions.js";
+import { addersOf, anchorsOf, authorIn, invalid } from "./shared.js";
+import { compareIds, firstOf, Store, TARGETS, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
+import { pathOf, Targets, type Targeted } from "./targets.js";
 
 export type { CommentedContainer, TextRange };
 
@@ -30,14 +31,47 @@ export interface Comment {
     /** In milliseconds since 1970, by the clock of the author. */
     readonly created: number;
     readonly edited: number | undefined;
+    /** The users whom it mentions; missing if there are none. */
+    readonly mentions?: readonly Author[];
+}
+
+/** What a thread is about in place of words. `{}` is the whole document. */
+export interface Target {
+    /** A node of a tree that is an initial object, or an initial object such as a map. With `part`, the identifier of a node. */
+    readonly node?: object | string;
+    /** A field or key of the node, like the name of a control in a form. */
+    readonly field?: string;
+    /** The name of an initial object, unless `node` is an object. */
+    readonly part?: string;
+}
+
+/** A target as it is stored. Each member can be empty. */
+export interface ThreadTarget extends Target {
+    readonly part: string;
+    /** The identifier of the nearest node that has one. */
+    readonly node: string;
+    /** The stored keys below that node or the part, with points between them. */
+    readonly field: string;
+}
+
+export interface CommentOptions {
+    /** Of these users, the comment mentions those whose `@name` is in its body: at most 50. */
+    readonly mentions?: readonly Author[] | undefined;
+}
+
+export interface ThreadOptions extends CommentOptions {
+    /** For a target, a label of at most 1,000 characters, which is still shown when its row is gone. By default the field. */
+    readonly quote?: string | undefined;
 }
 
 /** A thread at one moment. It is the same object until the thread changes. */
 export interface Thread {
     readonly id: string;
-    /** The words when the thread was added: at most 1,000 characters, with line feeds between blocks. */
+    /** The words when the thread was added: at most 1,000 characters, with line feeds between blocks. For a target, its label. */
     readonly quote: string;
-    /** Whether the words are gone from the text. They can come back, for example by undo. */
+    /** Missing if the thread is about words. */
+    readonly target?: ThreadTarget;
+    /** Whether the words are gone from the text, or the row from its tree. They can come back, for example by undo. */
     readonly orphaned: boolean;
     readonly resolved: { readonly author: Author; readonly time: number } | undefined;
     /** The first comment and the replies. There is at least one. */
@@ -46,31 +80,31 @@ export interface Thread {
 
 export interface CommentsOptions {
     readonly container: CommentedContainer;
-    /** An initial object, or a string behind a handle. */
-    readonly text: SharedString;
+    /** An initial object, or a string behind a handle. Leave it out for the threads that have targets. */
+    readonly text?: SharedString;
     /** The author of new comments. By default the user of the access token, whose name also replaces an outdated one. */
     readonly user?: Author | undefined;
     /** The initial object that has the threads of all texts, a `SharedMap`. By default `comments`. */
     readonly part?: string | undefined;
 }
 
-const invalid = (message: string) => Object.assign(new TypeError(message), { code: "argument" });
 const refused = (message: string) => Object.assign(new Error(message), { code: "state" });
 
-const documents = new WeakMap<SharedMap, { readonly store: Store; readonly texts: Map<string, Anchors> }>();
+const documents = new WeakMap<SharedMap, { readonly store: Store; readonly texts: Map<string, Anchors | Targets> }>();
 const snapshots = new WeakMap<StoredThread, Thread>();
 
 /* The anchors live as long as the document, so that they also remember words that are cut in one editor and pasted in the next. */
-function open({ container, text, part = "comments" }: CommentsOptions): Anchors {
+function open(options: CommentsOptions): Anchors | Targets {
+    const { container, text, part = "comments" } = options;
     const map = (container?.initialObjects as Record<string, SharedMap | undefined> | undefined)?.[part];
     if (typeof map?.entries !== "function" || typeof map.clear !== "function") {
         throw invalid(`container must have a SharedMap as its initial object "${part}"`);
     }
-    if (typeof text?.getIntervalCollection !== "function") {
+    if ("text" in options && typeof text?.getIntervalCollection !== "function") {
         throw invalid(`text must be a SharedString, was ${String(text)}`);
     }
-    const { store, texts } = documents.get(map) ?? { store: new Store(map), texts: new Map<string, Anchors>() };
-    const anchors = texts.get(text.handle.url) ?? new Anchors(container, part, store, text);
+    const { store, texts } = documents.get(map) ?? { store: new Store(map), texts: new Map<string, Anchors | Targets>() };
+    const anchors = texts.get(text?.handle.url ?? TARGETS) ?? (text ? new Anchors(container, part, store, text) : new Targets(container, part, store));
     documents.set(map, { store, texts: texts.set(anchors.url, anchors) });
     return anchors;
 }
@@ -86,13 +120,13 @@ function requireBody(body: string): string {
 }
 
 /**
- * The threads on one text. It needs no editor, and need not be closed.
+ * The threads on one text, or without a text those on all targets. It needs no editor, and need not be closed.
  *
  * Changes throw an error with the code `state` unless {@link canComment}, or if the thread or comment does not exist. They do
  * not check who has written a comment: that is up to a rule in the service.
  */
 export class Comments {
-    readonly #anchors: Anchors;
+    readonly #anchors: Anchors | Targets;
     readonly #given: Author | undefined;
     #threads: readonly Thread[] = [];
     #version = -1;
@@ -108,8 +142,11 @@ export class Comments {
         }
         this.#given = user && { id: user.id, name: user.name };
         this.#anchors = open(options);
-        anchorsOf.set(this, this.#anchors);
-        addersOf.set(this, (range, body, prefix) => this.#add(range, body, prefix));
+        const anchors = this.#anchors;
+        if (anchors instanceof Anchors) {
+            anchorsOf.set(this, anchors);
+            addersOf.set(this, (range, body, prefix) => this.#addToWords(anchors, range, body, prefix, {}));
+        }
     }
 
     get #user(): Author | undefined {
@@ -121,17 +158,31 @@ export class Comments {
         return this.#user !== undefined && this.#anchors.writable;
     }
 
-    /** Returns all threads in the order of the text. It is the same array until one of them changes. */
-    threads(): readonly Thread[] {
-        const all = this.#anchors.all();
-        if (this.#version !== this.#anchors.version) {
-            const threads = all.toSorted((one, other) => one.from - other.from || one.to - other.to || compareIds(one.id, other.id))
+    /** Returns all threads in the order of the text, or the oldest first. It is the same array until one of them changes. */
+    threads(): readonly Thread[];
+    /** Returns the threads of a target and of its fields, the oldest first. Those of the rows in it are not included. */
+    threads(target: Target): readonly Thread[];
+    threads(target?: Target): readonly Thread[] {
+        const anchors = this.#anchors;
+        if (target !== undefined && anchors instanceof Targets) {
+            return this.#oldestFirst(anchors.all(anchors.resolve(target)));
+        }
+        // This also reads the latest changes.
+        anchors.get("");
+        if (this.#version !== anchors.version) {
+            const threads = anchors instanceof Targets ? this.#oldestFirst(anchors.all()) : anchors.all()
+                .toSorted((one, other) => one.from - other.from || one.to - other.to || compareIds(one.id, other.id))
                 .flatMap((anchor) => this.#snapshot(anchor) ?? []);
             const isSame = threads.length === this.#threads.length && threads.every((thread, i) => thread === this.#threads[i]);
             this.#threads = isSame ? this.#threads : threads;
             this.#version = this.#anchors.version;
         }
         return this.#threads;
+    }
+
+    #oldestFirst(threads: readonly Targeted[]): Thread[] {
+        return threads.flatMap((each) => this.#snapshot(each) ?? [])
+            .sort((one, other) => one.comments[0]!.created - other.comments[0]!.created || compareIds(one.id, other.id));
     }
 
     thread(id: string): Thread | undefined {
@@ -141,7 +192,7 @@ export class Comments {
 
     /** Returns the present positions of the words of a thread in the text, or undefined if they are gone. */
     range(threadId: string): TextRange | undefined {
-        return this.#anchors.get(threadId)?.words(this.#anchors.characters);
+        return this.#anchors instanceof Anchors ? this.#anchors.get(threadId)?.words(this.#anchors.characters) : undefined;
     }
 
     /**
@@ -160,15 +211,29 @@ export class Comments {
     /**
      * Adds a thread, and returns its id.
      *
-     * @param range positions of the text. It must have more than the ends of blocks
+     * @param subject positions of the text, with more than the ends of blocks between them. Without a text, a target
      * @param body at most 10,000 characters
      */
-    add(range: TextRange, body: string): string {
-        return this.#add(range, body, "");
+    add(subject: TextRange | Target, body: string, options: ThreadOptions = {}): string {
+        const anchors = this.#anchors;
+        if (anchors instanceof Anchors) {
+            if ("node" in subject) {
+                throw invalid("threads on targets need an instance of Comments without the option text");
+            }
+            return this.#addToWords(anchors, subject as TextRange, body, "", options);
+        }
+        const target = anchors.resolve(subject as Target);
+        const { quote = target.field } = options;
+        if (typeof quote !== "string" || quote.length > MAX_QUOTE) {
+            throw invalid(`quote must be a string of at most ${MAX_QUOTE} characters, was ${typeof quote === "string" ? `${quote.length} long` : String(quote)}`);
+        }
+        const id = randomId();
+        this.#addComment(id, { text: pathOf(target), quote }, 0, body, options);
+        return id;
     }
 
-    #add(range: TextRange, body: string, prefix: string): string {
-        const { characters, container, url } = this.#anchors;
+    #addToWords(anchors: Anchors, range: TextRange, body: string, prefix: string, options: CommentOptions): string {
+        const { characters, container, url } = anchors;
         const { from, to } = range;
         if (!Number.isInteger(from) || !Number.isInteger(to) || from < 0 || from > to || to > characters.length) {
             throw invalid(`the range must be ascending and from 0 to ${characters.length}, was ${from} to ${to}`);
@@ -182,27 +247,35 @@ export class Comments {
         const quotation = { text: url, quote, ...(around && { around }) };
         const id = prefix + randomId();
         this.#author();
-        requireBody(body);
+        storedMentions(requireBody(body), options.mentions);
         container.edit(() => {
-            this.#anchors.add(id, quotation, words);
-            this.#addComment(id, quotation, 0, body);
+            anchors.add(id, quotation, words);
+            this.#addComment(id, quotation, 0, body, options);
         });
         return id;
     }
 
     /** Adds a comment to a thread, and returns its id. A resolved thread stays resolved. */
-    reply(threadId: string, body: string): string {
+    reply(threadId: string, body: string, options: CommentOptions = {}): string {
         const thread = this.#stored(threadId);
         const { text, quote } = firstOf(thread);
-        const around = remainingSurroundings(this.#anchors.characters, firstOf(thread));
-        return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body);
+        const around = this.#surroundings(firstOf(thread));
+        return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body, options);
     }
 
-    edit(threadId: string, commentId: string, body: string): void {
-        const [, comment] = this.#comment(threadId, commentId);
+    /** Replaces a body. Without the option `mentions`, the comment keeps those whose names the new body has. */
+    edit(threadId: string, commentId: string, body: string, options: CommentOptions = {}): void {
+        const [, stored] = this.#comment(threadId, commentId);
+        const { mentions: _mentions, ...comment } = stored;
         const { around: _around, before: _before, after: _after, ...rest } = comment;
-        const kept = remainingSurroundings(this.#anchors.characters, comment) ? comment : rest;
-        this.#anchors.store.map.set(`${threadId}/${commentId}`, { ...kept, body: requireBody(body), edited: Date.now() });
+        const kept = this.#surroundings(comment) ? comment : rest;
+        this.#anchors.store.map.set(`${threadId}/${commentId}`, {
+            ...kept, body: requireBody(body), edited: Date.now(), ...storedMentions(body, options.mentions ?? mentionsOf(stored)),
+        });
+    }
+
+    #surroundings(quotation: Quotation): Quotation["around"] {
+        return this.#anchors instanceof Anchors ? remainingSurroundings(this.#anchors.characters, quotation) : undefined;
     }
 
     /** Deletes one comment, or without `commentId` all of a thread. A thread ends with its last comment. */
@@ -216,7 +289,7 @@ export class Comments {
                 if (map.has(threadId)) {
                     map.delete(threadId);
                 }
-                this.#anchors.remove(threadId);
+                anchorsOf.get(this)?.remove(threadId);
             }
         });
     }
@@ -241,9 +314,11 @@ export class Comments {
         return { author: this.#user.id, name: this.#user.name };
     }
 
-    #addComment(threadId: string, quotation: Quotation, order: number, body: string): string {
+    #addComment(threadId: string, quotation: Quotation, order: number, body: string, { mentions }: CommentOptions): string {
         const id = randomId();
-        this.#anchors.store.map.set(`${threadId}/${id}`, { ...this.#author(), body: requireBody(body), created: Date.now(), order, ...quotation });
+        this.#anchors.store.map.set(`${threadId}/${id}`, {
+            ...this.#author(), body: requireBody(body), created: Date.now(), order, ...quotation, ...storedMentions(body, mentions),
+        });
         return id;
     }
 
@@ -252,7 +327,7 @@ export class Comments {
         this.#author();
         const thread = this.#anchors.store.thread(this.#anchors.url, threadId);
         if (!thread) {
-            throw refused(`the text has no thread ${threadId}`);
+            throw refused(`the ${this.#anchors instanceof Anchors ? "text has" : "targets have"} no thread ${threadId}`);
         }
         return thread;
     }
@@ -265,17 +340,21 @@ export class Comments {
         return found;
     }
 
-    #snapshot({ id, gone }: Anchor): Thread | undefined {
+    #snapshot({ id, gone, target }: Pick<Targeted, "id" | "gone"> & Partial<Targeted>): Thread | undefined {
         const stored = this.#anchors.store.thread(this.#anchors.url, id);
         if (stored && snapshots.get(stored)?.orphaned !== gone) {
             const { resolved } = stored;
             snapshots.set(stored, {
                 id,
                 quote: firstOf(stored).quote.replaceAll(/\n+/g, "\n"),
+                ...(target && { target }),
                 orphaned: gone,
                 resolved: resolved && { author: { id: resolved.author, name: resolved.name }, time: resolved.time },
-                comments: stored.comments.map(([commentId, { author, name, body, created, edited }]) =>
-                    ({ id: commentId, author: { id: author, name }, body, created, edited })),
+                comments: stored.comments.map(([commentId, comment]) => {
+                    const { author, name, body, created, edited } = comment;
+                    const mentions = mentionsOf(comment);
+                    return { id: commentId, author: { id: author, name }, body, created, edited, ...(mentions.length > 0 && { mentions }) };
+                }),
             });
         }
         return stored && snapshots.get(stored);

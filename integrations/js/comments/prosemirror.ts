@@ -3,7 +3,7 @@
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
-import type { Comments, TextRange } from "./index.js";
+import type { CommentOptions, Comments, TextRange } from "./index.js";
 import { anchorsOf } from "./shared.js";
 
 export interface HighlightOptions {
@@ -156,7 +156,7 @@ export function threadsAt(state: EditorState, { from, to }: TextRange = state.se
  * Returns a command that adds a thread to the selection, also in a read-only editor. It applies if words are selected and the
  * user may comment. The body is checked only when the command is run.
  */
-export function addComment(body: string): Command {
+export function addComment(body: string, options?: CommentOptions): Command {
     return (state, dispatch) => {
         const comments = key.getState(state)?.comments;
         const [from, to] = [toTextPosition(state, state.selection.from), toTextPosition(state, state.selection.to)];
@@ -165,7 +165,7 @@ export function addComment(body: string): Command {
         }
         const words = anchorsOf.get(comments)!.characters.trim({ from, to });
         if (words.from < words.to && dispatch) {
-            comments.add(words, body);
+            comments.add(words, body, options);
         }
         return words.from < words.to;
     };

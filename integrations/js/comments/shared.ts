@@ -2,6 +2,8 @@ import type { Anchors } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Author } from "./index.js";
 
+export const invalid = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
+
 /** The anchors of each `Comments`, for the highlights. They are not API. */
 export const anchorsOf = new WeakMap<object, Anchors>();
 

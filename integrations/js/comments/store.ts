@@ -24,6 +24,8 @@ export interface StoredComment extends Quotation {
     readonly created: number;
     readonly edited?: number;
     readonly order: number;
+    /** Not checked yet. */
+    readonly mentions?: JsonValue;
 }
 
 export interface StoredResolution {
@@ -40,6 +42,11 @@ export interface StoredThread {
 
 /** Returns the first comment of a thread, whose quotation counts. */
 export const firstOf = (thread: StoredThread): StoredComment => thread.comments[0]![1];
+
+/** The beginning of the member `text` of a comment on a target. The store treats all of these as one text. */
+export const TARGETS = "/_target/";
+
+const textOf = (thread: StoredThread) => (firstOf(thread).text.startsWith(TARGETS) ? TARGETS : firstOf(thread).text);
 
 export const compareIds = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
@@ -98,8 +105,8 @@ export class Store {
         }
         const previous = this.#threads.get(threadId);
         if (previous) {
-            this.#byText.get(firstOf(previous).text)!.delete(threadId);
-            this.#listeners.get(firstOf(previous).text)?.(threadId);
+            this.#byText.get(textOf(previous))!.delete(threadId);
+            this.#listeners.get(textOf(previous))?.(threadId);
         }
         if (comments.size === 0 || threadId === "") {
             this.#comments.delete(threadId);
@@ -110,7 +117,7 @@ export class Store {
             comments: [...comments].toSorted(([a, one], [b, other]) => one.order - other.order || one.created - other.created || compareIds(a, b)),
             resolved: asResolution(this.map.get(threadId)),
         };
-        const { text } = firstOf(thread);
+        const text = textOf(thread);
         this.#comments.set(threadId, comments);
         this.#threads.set(threadId, thread);
         this.#byText.set(text, (this.#byText.get(text) ?? new Set<string>()).add(threadId));

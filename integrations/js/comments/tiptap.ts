@@ -1,6 +1,7 @@
 // Shows the threads of a text in Tiptap, and adds one to the selection.
 
 import { Extension } from "@tiptap/core";
+import type { CommentOptions } from "./index.js";
 import { addComment, commentHighlights, selectThread, type HighlightOptions } from "./prosemirror.js";
 
 export { threadsAt, type HighlightOptions } from "./prosemirror.js";
@@ -9,7 +10,7 @@ declare module "@tiptap/core" {
     interface Commands<ReturnType> {
         thalwegComments: {
             /** Adds a thread to the selection, also in a read-only editor. It applies if words are selected and the user may comment. */
-            addComment: (body: string) => ReturnType;
+            addComment: (body: string, options?: CommentOptions) => ReturnType;
             /** Selects the words of a thread and scrolls to them. It does not apply if they are gone. */
             selectThread: (threadId: string) => ReturnType;
         };
@@ -32,7 +33,7 @@ export const CommentHighlights = Extension.create<HighlightOptions>({
     },
 
     addCommands: () => ({
-        addComment: (body) => ({ state, dispatch }) => addComment(body)(state, dispatch),
+        addComment: (body, options) => ({ state, dispatch }) => addComment(body, options)(state, dispatch),
         selectThread: (threadId) => ({ state, dispatch }) => selectThread(threadId)(state, dispatch),
     }),
 });

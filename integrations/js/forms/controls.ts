@@ -1,4 +1,5 @@
 import { isObject } from "../internal/json.js";
+import { all } from "../stores/store.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Field, type Interrupted } from "./field.js";
@@ -46,6 +47,7 @@ export class ControlField extends Field {
         this.#control = early ?? controls.find((control) => control.type !== "output") ?? controls[0]!;
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
         controls.forEach((control) => this.#listen(control));
+        this.#markThreads();
         this.refresh();
         const active = controls.find(isActive);
         if (active) {
@@ -74,6 +76,23 @@ export class ControlField extends Field {
             }
         } else if (replaces || !this.#text.replace(text)) {
             this.form.page.unsaved.giveBack({ name: this.name, text });
+        }
+    }
+
+    #markThreads(): void {
+        const { options: { comments }, source } = this.form;
+        const show = (count: number) => this.controls.forEach((control) => setAttribute(control, "data-thalweg-threads", count > 0 ? String(count) : ""));
+        const mark = () => {
+            try {
+                show(comments!.threads({ node: source.value, field: this.name }).filter(({ resolved, target }) => target && !resolved).length);
+            } catch {
+                // A row without an identifier cannot have threads.
+                show(0);
+            }
+        };
+        if (comments) {
+            this.#closed.signal.addEventListener("abort", all(comments.on("changed", mark), () => show(0)));
+            mark();
         }
     }
 

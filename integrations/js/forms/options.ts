@@ -1,3 +1,4 @@
+import type { Comments } from "../comments/index.js";
 import type { Container, Directory, SharedDirectory, SharedMap, TypedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import type { TreeNode } from "../thalweg-tree.js";
@@ -45,9 +46,11 @@ export interface FormOptions extends CommonOptions {
     readonly newRow?: ((name: string) => unknown) | undefined;
     /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
     readonly formats?: { readonly [name: string]: Format } | undefined;
+    /** An instance of `Comments` without a text. A control with open threads gets their number as `data-thalweg-threads`. */
+    readonly comments?: Pick<Comments, "threads" | "on"> | undefined;
 }
 
-export interface FieldOptions extends Omit<FormOptions, "newRow"> {
+export interface FieldOptions extends Omit<FormOptions, "newRow" | "comments"> {
     /** The field or key of `value`, like the name of a control. */
     readonly name: string;
 }

@@ -24,7 +24,7 @@ function useBinding<E, O extends object>(bind: (element: E, options: O) => FormB
  * `name`, and no `value` or `checked`. Edits do not render the component.
  */
 export function useForm(options: FormOptions): (element: HTMLElement | null) => void {
-    return useBinding(bindForm, options, [options.value, options.container, options.part, !options.editable]);
+    return useBinding(bindForm, options, [options.value, options.container, options.part, options.comments, !options.editable]);
 }
 
 /** Returns a `ref` that binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */

@@ -64,7 +64,7 @@ class CommentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments", "comments-random", "comments-released"})
+    @ValueSource(strings = {"comments", "comments-random", "comments-released", "comments-targets"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }

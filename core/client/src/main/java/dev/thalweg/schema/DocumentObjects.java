@@ -53,6 +53,11 @@ public final class DocumentObjects {
         }
     }
 
+    /** Returns an initial object by its key, also if the type does not declare it. */
+    public Optional<SharedObject<?, ?>> findPart(String key) {
+        return Optional.ofNullable(container().initialObjects().get(key));
+    }
+
     private Container container() {
         if (container == null) {
             throw new IllegalStateException("the function of a DocumentType may keep objects(), but not use them");

@@ -7,12 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The comments on some words of a text, at one moment.
+ * The comments on some words of a text or on a {@linkplain #target target}, at one moment.
  *
- * @param text     the handle of the string
- * @param quote    the first 1,000 characters of the words when the thread was started, with a newline between blocks
- * @param from     the position of the first character of the words, or -1 if they are gone
- * @param to       the position after their last character, or -1
+ * @param text     the handle of the string. For a target, it refers to no structure
+ * @param quote    the first 1,000 characters of the words when the thread was started, with a newline between blocks.
+ *                 For a target, its label
+ * @param from     the position of the first character of the words, or -1 if they are gone. For a target, 0 or -1
+ * @param to       the position after their last character, or -1. For a target, the same as {@code from}
  * @param resolved null while the thread is open
  * @param comments the first comment and its replies; never empty
  */
@@ -26,7 +27,12 @@ public record CommentThread(String id, Handle text, String quote, int from, int 
         comments = List.copyOf(comments);
     }
 
-    /** Returns whether the words are gone from the text. */
+    /** Returns the field, row or document that the thread is about, or null if it is about words. */
+    public @Nullable Target target() {
+        return Target.read(text);
+    }
+
+    /** Returns whether the words are gone from the text, or the row of the target from its tree. */
     public boolean orphaned() {
         return from < 0;
     }

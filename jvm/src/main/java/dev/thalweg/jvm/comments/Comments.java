@@ -22,17 +22,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of comments on all texts of a service document. They are one part of its type:
+ * The threads of comments on all texts and {@linkplain Target targets} of a service document. They are one part of its
+ * type:
  *
  * <pre>{@code
  * record Page(SharedString body, Comments comments) {
@@ -43,6 +47,9 @@ import java.util.stream.Collectors;
  *
  * <p>Call its methods inside {@code read} or {@code edit} of the document. Their results are immutable and can be used
  * anywhere. Their time grows with the number of comments.
+ *
+ * <p>A comment can mention up to 50 users. Of those that a method gets, the ones count whose {@code @name} is in the
+ * body. {@link ReviewEvents} reports them.
  *
  * <p>Edits throw an {@link IllegalArgumentException} and change nothing if a thread or comment does not exist, or if a
  * body is blank or has more than 10,000 characters. They throw an {@link IllegalStateException} if the document is
@@ -57,11 +64,13 @@ public final class Comments {
     private final SharedMap map;
     private final DocumentObjects objects;
     private final String label;
+    private final Rows rows;
 
     private Comments(SharedMap map, DocumentObjects objects, String part) {
         this.map = map;
         this.objects = objects;
         label = "part:" + part;
+        rows = new Rows(objects);
     }
 
     /**
@@ -100,7 +109,7 @@ public final class Comments {
         });
     }
 
-    /** Returns the threads of all texts, also of those that the document no longer refers to, grouped by text. */
+    /** Returns all threads, grouped by text or target, also those of texts that the document no longer refers to. */
     public List<CommentThread> threads() {
         return threads(handle -> true);
     }
@@ -110,9 +119,48 @@ public final class Comments {
         return threads(objects.handle(text)::equals);
     }
 
+    /** Returns the threads of a target and of its fields, the oldest first. Those of the rows in it are not included. */
+    public List<CommentThread> threads(Target target) {
+        return threads(handle -> target.includes(Target.read(handle))).stream()
+                .sorted(Comparator.comparing((CommentThread thread) -> thread.comments().getFirst().created())
+                        .thenComparing(CommentThread::id))
+                .toList();
+    }
+
     /** Returns a thread, unless it has been deleted. */
     public Optional<CommentThread> thread(String id) {
-        return Optional.ofNullable(stored(id::equals).get(id)).map(comments -> read(comments, new HashMap<>()));
+        return Optional.ofNullable(stored(id::equals).get(id)).map(comments -> read(comments, new Searches()));
+    }
+
+    /** Returns the users whom a comment mentions; none if it has been deleted. */
+    public List<Author> mentions(String threadId, String commentId) {
+        StoredComment comment = stored(threadId + "/" + commentId);
+        return comment == null ? List.of() : comment.mentions();
+    }
+
+    /**
+     * Starts a thread on a field, a row or the whole document.
+     *
+     * @param quote a label of at most 1,000 characters, which is still shown when the row is gone
+     * @return the id of the thread
+     * @throws IllegalArgumentException if the document lacks the part or the row, or if the label is too long
+     */
+    public String add(Target target, String quote, Author author, String body) {
+        return add(target, quote, author, body, List.of());
+    }
+
+    /** Like {@link #add(Target, String, Author, String)}, with mentions. */
+    public String add(Target target, String quote, Author author, String body, List<Author> mentions) {
+        if (!rows.has(target, new HashSet<>())) {
+            throw new IllegalArgumentException("the document does not have " + target);
+        }
+        if (quote.length() > Quotation.MAX_QUOTE) {
+            throw new IllegalArgumentException(
+                    "a label has " + quote.length() + " characters, the limit is " + Quotation.MAX_QUOTE);
+        }
+        String id = newId();
+        write(id, author, body, 0, new Quotation(target.handle(), quote, null), mentions);
+        return id;
     }
 
     /**
@@ -124,6 +172,11 @@ public final class Comments {
      * @throws IllegalArgumentException if the words are missing or occur several times
      */
     public String add(SharedString text, String words, Author author, String body) {
+        return add(text, words, author, body, List.of());
+    }
+
+    /** Like {@link #add(SharedString, String, Author, String)}, with mentions. */
+    public String add(SharedString text, String words, Author author, String body, List<Author> mentions) {
         // The end of a block and the start of the next one are a newline each.
         Pattern pattern = Pattern
                 .compile(Arrays.stream(words.split("\n+", -1)).map(Pattern::quote).collect(Collectors.joining("\n+")));
@@ -134,7 +187,7 @@ public final class Comments {
             throw new IllegalArgumentException("the words \"" + words + "\" must occur once in the text, but occur "
                     + (range == null ? "nowhere" : "several times"));
         }
-        return add(text, range.from(), range.to(), author, body);
+        return add(text, range.from(), range.to(), author, body, mentions);
     }
 
     /**
@@ -145,6 +198,11 @@ public final class Comments {
      * @throws IllegalArgumentException if the range is not in the text, splits a character or has no content
      */
     public String add(SharedString text, int from, int to, Author author, String body) {
+        return add(text, from, to, author, body, List.of());
+    }
+
+    /** Like {@link #add(SharedString, int, int, Author, String)}, with mentions. */
+    public String add(SharedString text, int from, int to, Author author, String body, List<Author> mentions) {
         String characters = Quotation.characters(text, 0, text.getLength());
         Range range = from < 0 || to > characters.length() || Quotation.splits(characters, from)
                 || Quotation.splits(characters, to) ? null : Quotation.trimmed(text, from, to);
@@ -153,7 +211,7 @@ public final class Comments {
                     + " must have whole characters of the text, whose length is " + characters.length());
         }
         String id = newId();
-        write(id, author, body, 0, Quotation.of(objects.handle(text), characters, range));
+        write(id, author, body, 0, Quotation.of(objects.handle(text), characters, range), mentions);
         text.enable(WriteOption.INTERVAL_STICKINESS);
         return anchors(text).add(range.from(), Side.BEFORE, range.to() - 1, Side.AFTER,
                 JsonObject.of("intervalId", JsonValue.of(id)));
@@ -161,20 +219,33 @@ public final class Comments {
 
     /** Adds a comment to a thread, and returns its id. */
     public String reply(String threadId, Author author, String body) {
+        return reply(threadId, author, body, List.of());
+    }
+
+    /** Like {@link #reply(String, Author, String)}, with mentions. */
+    public String reply(String threadId, Author author, String body, List<Author> mentions) {
         List<StoredComment> comments = existing(threadId);
         Quotation first = comments.getFirst().quotation();
         return write(threadId, author, body, comments.getLast().order() + 1,
-                hasSurroundings(first) ? first : new Quotation(first.text(), first.quote(), null));
+                hasSurroundings(first) ? first : new Quotation(first.text(), first.quote(), null), mentions);
     }
 
-    /** Replaces the body of a comment. */
+    /** Replaces the body of a comment. It keeps the mentions whose names the new body has. */
     public void edit(String threadId, String commentId, String body) {
+        edit(threadId, commentId, body, mentions(threadId, commentId));
+    }
+
+    /** Replaces the body of a comment and its mentions. */
+    public void edit(String threadId, String commentId, String body, List<Author> mentions) {
         requireBody(body);
         String key = key(threadId, commentId);
         JsonValue stored = Objects.requireNonNull(map.get(key));
         if (!hasSurroundings(Objects.requireNonNull(StoredComment.read(key, stored)).quotation())) {
             stored = StoredComments.withoutSurroundings(stored);
         }
+        JsonValue listed = Mentions.toJson(body, mentions);
+        stored = listed == null ? StoredComments.without(stored, "mentions")
+                : ((JsonObject) stored).with("mentions", listed);
         map.set(key, ((JsonObject) stored).with("body", JsonValue.of(body)).with("edited", now()));
     }
 
@@ -231,28 +302,41 @@ public final class Comments {
         return threads;
     }
 
+    /** Returns the comment under a key of the map, or null. */
+    @Nullable
+    StoredComment stored(String key) {
+        return StoredComment.read(key, map.get(key));
+    }
+
     Optional<SharedString> text(Quotation quotation) {
         return objects.find(quotation.text(), SharedString.TYPE);
     }
 
     private List<CommentThread> threads(Predicate<Handle> texts) {
-        Map<Handle, String> characters = new HashMap<>();
+        Searches searches = new Searches();
         return stored(id -> true).values().stream()
                 .filter(comments -> texts.test(comments.getFirst().quotation().text()))
-                .map(comments -> read(comments, characters)).sorted(TEXT_ORDER).toList();
+                .map(comments -> read(comments, searches)).sorted(TEXT_ORDER).toList();
     }
 
-    /** @param characters the texts that have been read for a search */
-    private CommentThread read(List<StoredComment> comments, Map<Handle, String> characters) {
+    /** What has been searched for some threads of one state. */
+    static final class Searches {
+        private final Map<Handle, String> characters = new HashMap<>();
+        private final Set<String> trees = new HashSet<>();
+    }
+
+    /** @param comments all of a thread, in their order */
+    CommentThread read(List<StoredComment> comments, Searches searches) {
         String id = comments.getFirst().thread();
         Quotation quotation = comments.getFirst().quotation();
-        SharedString text = text(quotation).orElse(null);
-        Range range = null;
+        Target target = Target.read(quotation.text());
+        SharedString text = target == null ? text(quotation).orElse(null) : null;
+        Range range = target != null && rows.has(target, searches.trees) ? new Range(0, 0) : null;
         if (text != null) {
             SequenceInterval anchor = anchors(text).getIntervalById(id);
             range = anchor == null ? null : quotation.anchored(text, anchor.start(), anchor.end());
             if (range == null) {
-                range = quotation.find(characters.computeIfAbsent(quotation.text(),
+                range = quotation.find(searches.characters.computeIfAbsent(quotation.text(),
                         handle -> Quotation.characters(text, 0, text.getLength())));
             }
         }
@@ -262,10 +346,11 @@ public final class Comments {
                 comments.stream().map(StoredComment::comment).toList());
     }
 
-    private String write(String threadId, Author author, String body, double order, Quotation quotation) {
+    private String write(String threadId, Author author, String body, double order, Quotation quotation,
+            List<Author> mentions) {
         requireBody(body);
         StoredComment stored = new StoredComment(threadId, new Comment(newId(), author, body, Instant.now(), null),
-                order, quotation);
+                order, quotation, mentions);
         map.set(stored.key(), stored.toJson());
         return stored.comment().id();
     }
@@ -286,7 +371,7 @@ public final class Comments {
 
     private String key(String threadId, String commentId) {
         String key = threadId + "/" + commentId;
-        if (StoredComment.read(key, map.get(key)) == null) {
+        if (stored(key) == null) {
             throw new IllegalArgumentException("there is no comment " + commentId + " in the thread " + threadId);
         }
         return key;

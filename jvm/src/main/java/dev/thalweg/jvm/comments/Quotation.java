@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param around null if nothing around the words identified their place
  */
 record Quotation(Handle text, String quote, @Nullable Surroundings around) {
-    private static final int MAX_QUOTE = 1000;
+    static final int MAX_QUOTE = 1000;
 
     /** Positions of a text; {@code to} is exclusive. */
     record Range(int from, int to) {}

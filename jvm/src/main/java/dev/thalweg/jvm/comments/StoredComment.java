@@ -8,14 +8,16 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A comment as the map has it, under the key {@code THREAD/COMMENT}. The form is specified in {@code comments.md}.
  *
  * @param order 0 for the first comment, and otherwise more than that of all comments that its author has seen
+ * @param listed the stored mentions, of which {@link #mentions} count
  */
-record StoredComment(String thread, Comment comment, double order, Quotation quotation) {
+record StoredComment(String thread, Comment comment, double order, Quotation quotation, List<Author> listed) {
     static final int MAX_BODY = 10_000;
     static final Comparator<StoredComment> ORDER = Comparator.comparingDouble(StoredComment::order)
             .thenComparing(each -> each.comment.created()).thenComparing(each -> each.comment.id());
@@ -50,7 +52,8 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
                 new Comment(key.substring(slash + 1), author, body.value(), time(created),
                         edited instanceof JsonNumber millis ? time(millis) : null),
                 order.value(), new Quotation(handle, quote.value(),
-                        around == null && before != null && after != null ? Surroundings.of(before, after) : around));
+                        around == null && before != null && after != null ? Surroundings.of(before, after) : around),
+                Mentions.read(json.get("mentions")));
     }
 
     /** Returns the resolution that is stored under the id of a thread, or null if the value has another form. */
@@ -72,6 +75,10 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
                         ? "a comment has " + body.length() + " characters, the limit is " + MAX_BODY : null;
     }
 
+    List<Author> mentions() {
+        return Mentions.in(comment.body(), listed);
+    }
+
     String key() {
         return thread + "/" + comment.id();
     }
@@ -81,7 +88,8 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
         return signed(comment.author()).put("body", comment.body())
                 .put("created", JsonValue.of((double) comment.created().toEpochMilli()))
                 .put("order", JsonValue.of(order)).put("text", quotation.text().path()).put("quote", quotation.quote())
-                .putIfPresent("around", around == null ? null : around.toJson()).build();
+                .putIfPresent("around", around == null ? null : around.toJson())
+                .putIfPresent("mentions", Mentions.toJson(comment.body(), listed)).build();
     }
 
     private static @Nullable Author author(@Nullable JsonValue value) {

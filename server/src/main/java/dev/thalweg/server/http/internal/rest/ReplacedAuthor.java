@@ -38,9 +38,17 @@ record ReplacedAuthor(String id, String newId, String newName) {
     }
 
     JsonValue replaceInComments(JsonValue value) {
-        return StoredComments.replace(value, comment -> JsonValue.of(id).equals(comment.get("author"))
-                ? comment.with("author", JsonValue.of(newId)).with("name", JsonValue.of(newName))
-                : comment);
+        return StoredComments.replace(value, comment -> replaceUser(
+                comment.get("mentions") instanceof JsonArray mentions
+                        ? comment.with("mentions", new JsonArray(mentions.values().stream()
+                                .map(mention -> replaceUser(mention, "id")).toList()))
+                        : comment,
+                "author"));
+    }
+
+    private JsonValue replaceUser(JsonValue value, String member) {
+        return value instanceof JsonObject user && JsonValue.of(id).equals(user.get(member))
+                ? user.with(member, JsonValue.of(newId)).with("name", JsonValue.of(newName)) : value;
     }
 
     /** Replaces the author in suggestions. */

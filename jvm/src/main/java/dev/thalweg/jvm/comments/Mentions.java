@@ -1,0 +1,68 @@
+package dev.thalweg.jvm.comments;
+
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The member {@code mentions} of a comment. */
+final class Mentions {
+    private static final int MAX = 50;
+    /* Other scripts have no space after a name. */
+    private static final String WORD = "[\\p{IsLatin}\\p{IsGreek}\\p{IsCyrillic}0-9]";
+    private static final Pattern WORD_CHARACTER = Pattern.compile(WORD);
+    private static final Pattern AT = Pattern.compile("(?<!" + WORD + ")@");
+
+    private Mentions() {}
+
+    static List<Author> read(@Nullable JsonValue stored) {
+        List<Author> users = new ArrayList<>(0);
+        if (stored instanceof JsonArray array) {
+            for (JsonValue entry : array.values().subList(0, Math.min(MAX, array.size()))) {
+                if (entry instanceof JsonObject json && json.get("id") instanceof JsonString id
+                        && json.get("name") instanceof JsonString name) {
+                    users.add(new Author(id.value(), name.value()));
+                }
+            }
+        }
+        return users;
+    }
+
+    /** Returns the users whose names a body has after an at sign, each once. At each sign, the longest name counts. */
+    static List<Author> in(String body, List<Author> users) {
+        Set<String> names = new HashSet<>();
+        for (Matcher at = AT.matcher(body); !users.isEmpty() && at.find();) {
+            String longest = "";
+            for (Author user : users) {
+                int end = at.end() + user.name().length();
+                if (user.name().length() > longest.length() && body.startsWith(user.name(), at.end())
+                        && !WORD_CHARACTER.matcher(body).region(end, body.length()).lookingAt()) {
+                    longest = user.name();
+                }
+            }
+            names.add(longest);
+        }
+        Set<String> ids = new HashSet<>();
+        return users.stream().filter(user -> !user.id().isEmpty() && !user.name().isEmpty()
+                && names.contains(user.name()) && ids.add(user.id())).toList();
+    }
+
+    /** Returns what is stored for the users that a body mentions, or null if there are none. */
+    static @Nullable JsonValue toJson(String body, List<Author> users) {
+        List<Author> mentioned = in(body, users);
+        if (mentioned.size() > MAX) {
+            throw new IllegalArgumentException(
+                    "a comment mentions " + mentioned.size() + " users, the limit is " + MAX);
+        }
+        return mentioned.isEmpty() ? null : new JsonArray(mentioned.stream().<JsonValue>map(
+                user -> JsonObject.of("id", JsonValue.of(user.id()), "name", JsonValue.of(user.name()))).toList());
+    }
+}
