@@ -47,6 +47,14 @@ final class DocumentManager {
         tenantTokens = tokens(settings.endpoint(), "");
     }
 
+    JvmPlatform platform() {
+        return platform;
+    }
+
+    ClientSettings settings() {
+        return settings;
+    }
+
     private Tokens tokens(ServiceEndpoint endpoint, String documentId) {
         return new Tokens(settings.tokens(), platform.platform().timers(), endpoint.tenant(), documentId);
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.internal.LatestState;
@@ -37,7 +38,7 @@ final class KeptStates {
      */
     record Key(ServiceEndpoint endpoint, String documentId, ContainerSchema schema, String projection) {}
 
-    private record Kept(LatestState state, long bytes, Subscription expiry) {}
+    private record Kept(Object state, Container container, long bytes, Subscription expiry) {}
 
     private final Timers timers;
     /* The least recently used one first. A state that is being updated or used is not here. */
@@ -100,8 +101,7 @@ final class KeptStates {
 
     /** Gives the caller a state with all stored edits, for itself until it calls {@link #giveBack}. */
     void take(Key key, DocumentVersions source, Outcome<LatestState> outcome) {
-        LatestState state = remove(key);
-        if (state == null) {
+        if (!(remove(key) instanceof LatestState state)) {
             source.keepLatest(key.schema(), outcome);
             return;
         }
@@ -122,25 +122,32 @@ final class KeptStates {
 
     /** Returns the result of a reader. If that can refer to the container, the container will not be kept. */
     <R extends @Nullable Object> R returned(LatestState state, R result) {
-        if (isWorthKeeping(state) && !PlainValues.isPlain(result)) {
+        if (isWorthKeeping(state.bytes()) && !PlainValues.isPlain(result)) {
             exposed.add(state);
         }
         return result;
     }
 
-    private static boolean isWorthKeeping(LatestState state) {
-        return state.bytes() >= MIN_BYTES && state.bytes() <= MAX_BYTES;
+    private static boolean isWorthKeeping(long bytes) {
+        return bytes >= MIN_BYTES && bytes <= MAX_BYTES;
     }
 
     /** Keeps a state if that is worthwhile and there is room, and otherwise closes it. */
     void giveBack(Key key, LatestState state) {
-        drop(key);
-        if (exposed.remove(state) || closed || !isWorthKeeping(state) || state.container().disposed()) {
+        if (exposed.remove(state)) {
             state.container().dispose();
+        }
+        keep(key, state, state.container(), state.bytes());
+    }
+
+    /** Like {@link #giveBack}, for a state of another kind. {@link #remove} returns it. */
+    void keep(Key key, Object state, Container container, long bytes) {
+        drop(key);
+        if (closed || !isWorthKeeping(bytes) || container.disposed()) {
+            container.dispose();
             return;
         }
-        long bytes = state.bytes();
-        kept.put(key, new Kept(state, bytes, timers.schedule(IDLE_MILLIS, () -> drop(key))));
+        kept.put(key, new Kept(state, container, bytes, timers.schedule(IDLE_MILLIS, () -> drop(key))));
         BYTES.addAndGet(bytes);
         while (BYTES.get() > MAX_BYTES && !kept.isEmpty()) {
             drop(kept.keySet().iterator().next());
@@ -154,13 +161,16 @@ final class KeptStates {
     }
 
     private void drop(Key key) {
-        LatestState state = remove(key);
-        if (state != null) {
-            state.container().dispose();
+        Kept entry = kept.get(key);
+        if (entry != null) {
+            remove(key);
+            entry.container().dispose();
         }
     }
 
-    private @Nullable LatestState remove(Key key) {
+    /** Returns a state and no longer keeps it, or returns null. */
+    @Nullable
+    Object remove(Key key) {
         Kept entry = kept.remove(key);
         if (entry == null) {
             return null;

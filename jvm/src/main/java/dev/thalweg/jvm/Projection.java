@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
+import dev.thalweg.jvm.internal.EditFollower;
 import dev.thalweg.schema.DocumentType;
 import java.time.Duration;
 import java.util.Objects;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the data types in its documents
  */
 public final class Projection<T> {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
     private final String name;
@@ -38,6 +41,7 @@ public final class Projection<T> {
     private final Handler<T> handler;
     private final Duration pause;
     private final Duration timeLimit;
+    private final @Nullable EditFollower follower;
 
     /**
      * Writes the state of a document to its destination.
@@ -95,13 +99,14 @@ public final class Projection<T> {
     }
 
     private Projection(String name, DocumentType<T> type, Predicate<String> documents, Handler<T> handler,
-            Duration pause, Duration timeLimit) {
+            Duration pause, Duration timeLimit, @Nullable EditFollower follower) {
         this.name = name;
         this.type = Objects.requireNonNull(type, "type");
         this.documents = Objects.requireNonNull(documents, "documents");
         this.handler = Objects.requireNonNull(handler, "handler");
         this.pause = pause;
         this.timeLimit = timeLimit;
+        this.follower = follower;
     }
 
     /**
@@ -114,8 +119,13 @@ public final class Projection<T> {
      */
     public static <T> Projection<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             Handler<T> handler) {
-        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, Duration.ofSeconds(1),
-                Duration.ofMinutes(10));
+        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, PAUSE, TIME_LIMIT, null);
+    }
+
+    /** Returns a projection that passes on each edit instead of states. Not API. */
+    public static Projection<?> ofEdits(String name, Predicate<String> documents, EditFollower follower) {
+        return new Projection<>(Feed.checkedName("projection", name), DocumentOpener.ROOT, documents, state -> {},
+                PAUSE, TIME_LIMIT, follower);
     }
 
     /**
@@ -128,7 +138,7 @@ public final class Projection<T> {
         if (other.isNegative() || other.compareTo(MAX_PAUSE) > 0) {
             throw new IllegalArgumentException("the pause must be from 0 to 10 seconds, was " + other);
         }
-        return new Projection<>(name, type, documents, handler, other, timeLimit);
+        return new Projection<>(name, type, documents, handler, other, timeLimit, follower);
     }
 
     /**
@@ -141,7 +151,7 @@ public final class Projection<T> {
         if (!other.isPositive()) {
             throw new IllegalArgumentException("the time limit must be positive, was " + other);
         }
-        return new Projection<>(name, type, documents, handler, pause, other);
+        return new Projection<>(name, type, documents, handler, pause, other, follower);
     }
 
     /** Returns the name under which the progress is stored. */
@@ -159,6 +169,11 @@ public final class Projection<T> {
 
     Handler<T> handler() {
         return handler;
+    }
+
+    @Nullable
+    EditFollower follower() {
+        return follower;
     }
 
     Duration timeLimit() {

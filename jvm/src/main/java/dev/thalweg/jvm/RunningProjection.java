@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Feed.Entry;
 import dev.thalweg.jvm.Feed.Page;
+import dev.thalweg.jvm.internal.EditFollower;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,8 @@ public final class RunningProjection implements AutoCloseable {
     private final DocumentOpener documents;
     private final LongSupplier clock;
     private final Feed feed;
+    /* Only for a projection with an EditFollower. */
+    private final KeptStates replicas;
     private final Thread poller;
     private final ProjectionCalls workers;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -80,6 +83,7 @@ public final class RunningProjection implements AutoCloseable {
         this.documents = documents;
         this.clock = clock;
         activeUntil = clock.getAsLong();
+        replicas = new KeptStates(manager.platform().platform().timers());
         feed = new Feed(manager, projection.name(), projection.pause().toMillis());
         String name = "thalweg-projection-" + projection.name();
         workers = new ProjectionCalls(projection.name(), projection.timeLimit(), task -> thread(name, task));
@@ -258,14 +262,21 @@ public final class RunningProjection implements AutoCloseable {
             typed.handler().project(new ProjectedState<>(id, 0, Set.of(), null));
             return new Entry(id, entry.mark(), 0, 0);
         }
-        if (edits.optionalBool("edited", true)) {
+        double created = edits.number("created");
+        int head = edits.integer("sequenceNumber", 0, Integer.MAX_VALUE);
+        boolean edited = edits.optionalBool("edited", true);
+        EditFollower follower = typed.follower();
+        if (edited && follower != null) {
+            int from = entry.created() == created && entry.sequenceNumber() <= head ? entry.sequenceNumber() : 0;
+            new EditReplay(manager.platform(), manager.settings(), replicas, name(), follower, id)
+                    .follow(created, from, head);
+        } else if (edited) {
             Set<String> users = Collections.unmodifiableSet(new TreeSet<>(edits.array("users").strings()));
             try (BorrowedState<T> document = await(documents.borrow(id, typed.type(), name()), true)) {
                 typed.handler().project(new ProjectedState<>(id, document.sequenceNumber(), users, document));
             }
         }
-        return new Entry(id, entry.mark(), edits.number("created"),
-                edits.integer("sequenceNumber", 0, Integer.MAX_VALUE));
+        return new Entry(id, entry.mark(), created, head);
     }
 
     private void finish() throws InterruptedException {
@@ -282,6 +293,7 @@ public final class RunningProjection implements AutoCloseable {
     /** Begins to close. */
     void stop() {
         closed.countDown();
+        manager.platform().execute(replicas::close);
     }
 
     /**

@@ -1,0 +1,242 @@
+package dev.thalweg.jvm.comments;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.Resolved;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.string.Segment;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.rules.Change;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the events of the mentions and suggestions in the strings of a document. */
+final class TextReviews {
+    private static final JsonValue MENTION = JsonValue.of("mention");
+
+    /** What a character says about a suggestion. */
+    record Tag(Handle text, String id, Author author) {}
+
+    /** A change of some characters. Attributes are empty where the characters do not exist. */
+    private record Step(int length, JsonObject before, JsonObject after, boolean removes) {}
+
+    /** The numbers of mentions by user, and of tagged characters by suggestion. */
+    private record Counts(Map<String, Integer> mentions, Map<String, Integer> tags) {}
+
+    private final DocumentReviews events;
+    private final Container container;
+    /* Tells this document from an earlier one with the same id, whose strings had the same handles. */
+    private final String created;
+    private final Map<Handle, Counts> counts = new HashMap<>();
+    /* The suggestions that have been decided since the last delivery. */
+    private final Set<String> decided = new HashSet<>();
+
+    TextReviews(DocumentReviews events, Container container, Instant created) {
+        this.events = events;
+        this.container = container;
+        this.created = created.toString();
+    }
+
+    void start() {
+        container.observeObjects(object -> {
+            if (object instanceof SharedString string) {
+                readContent(string);
+            }
+        }).cancel();
+    }
+
+    void delivered() {
+        decided.clear();
+    }
+
+    void edited(List<Change> changes) {
+        Map<Handle, List<Change>> byText = new LinkedHashMap<>();
+        for (Change change : changes) {
+            Handle text = change.structure();
+            if (text != null && change.position() >= 0) {
+                byText.computeIfAbsent(text, handle -> new ArrayList<>()).add(change);
+            }
+        }
+        byText.forEach((text, own) -> {
+            if (!(container.resolve(text) instanceof Resolved.Structure found
+                    && found.object() instanceof SharedString string)) {
+                return;
+            }
+            // The changes of a string are listed once for each place that refers to it.
+            Change first = own.getFirst();
+            List<Step> steps = own.stream().filter(change -> !change.listsContent()
+                    && change.part().equals(first.part()) && change.path().equals(first.path()))
+                    .map(TextReviews::step).toList();
+            readDecisions(text, steps);
+            if (own.stream().anyMatch(Change::listsContent)) {
+                readContent(string);
+            } else {
+                read(text, steps, counts.getOrDefault(text, new Counts(new HashMap<>(), new HashMap<>())));
+            }
+        });
+    }
+
+    private static Step step(Change change) {
+        JsonValue content = change.after() == null ? change.before() : change.after();
+        return new Step(content instanceof JsonObject json && json.get("text") instanceof JsonString text
+                ? text.value().length() : 1, attributes(change.before()), attributes(change.after()),
+                change.kind() == Change.Kind.REMOVE);
+    }
+
+    private static JsonObject attributes(@Nullable JsonValue content) {
+        return content instanceof JsonObject json && json.get("properties") instanceof JsonObject properties
+                ? properties : JsonObject.EMPTY;
+    }
+
+    private void readContent(SharedString string) {
+        List<Step> steps = new ArrayList<>();
+        for (Segment segment : string.getSegments(0, string.getLength())) {
+            steps.add(new Step(segment.length(), JsonObject.EMPTY, segment.properties(), false));
+        }
+        read(container.handle(string), steps, new Counts(new HashMap<>(), new HashMap<>()));
+    }
+
+    /* Only what the steps add in sum is new. So moving a mention or typing in a suggestion is no event. */
+    private void read(Handle text, List<Step> steps, Counts now) {
+        Map<String, Integer> mentions = new LinkedHashMap<>();
+        Map<String, Author> users = new HashMap<>();
+        Map<String, Integer> tags = new LinkedHashMap<>();
+        Map<String, JsonObject> added = new HashMap<>();
+        for (Step step : steps) {
+            Author gone = mentioned(step.before());
+            Author user = mentioned(step.after());
+            if (gone != null) {
+                mentions.merge(gone.id(), -1, Integer::sum);
+            }
+            if (user != null) {
+                mentions.merge(user.id(), 1, Integer::sum);
+                users.put(user.id(), user);
+            }
+            tags(step.before()).values().forEach(tag -> tags.merge(SuggestionKeys.id(tag), -step.length(), Integer::sum));
+            for (JsonObject tag : tags(step.after()).values()) {
+                tags.merge(SuggestionKeys.id(tag), step.length(), Integer::sum);
+                added.put(SuggestionKeys.id(tag), tag);
+            }
+        }
+        mentions.forEach((id, more) -> {
+            int total = now.mentions().merge(id, more, Integer::sum);
+            for (int number = total - more + 1; number <= total; number++) {
+                mention(text, Objects.requireNonNull(users.get(id)), number);
+            }
+        });
+        Set<String> undone = namedByDecisions(steps);
+        tags.forEach((id, more) -> {
+            boolean isNew = now.tags().merge(id, more, Integer::sum).equals(more) && more > 0;
+            now.tags().remove(id, 0);
+            if (more > 0 && undone.contains(id)) {
+                events.undone(List.of("accepted", id));
+                events.undone(List.of("declined", id));
+            } else if (isNew) {
+                suggestion(text, Objects.requireNonNull(added.get(id)));
+            }
+        });
+        counts.put(text, now);
+    }
+
+    private void mention(Handle text, Author user, int number) {
+        events.found(List.of("mention", created, text.path(), user.id(), Integer.toString(number)), null,
+                origin -> Objects.requireNonNull(counts.get(text)).mentions().getOrDefault(user.id(), 0) < number ? null
+                        : new ReviewEvent.Mentioned(origin, user, text, null, null));
+    }
+
+    private void suggestion(Handle text, JsonObject stored) {
+        Tag tag = tag(text, stored);
+        events.found(List.of("suggestion", tag.id()),
+                stored.get("time") instanceof JsonNumber time ? Instant.ofEpochMilli((long) time.value()) : null,
+                origin -> decided.contains(tag.id()) || Objects.requireNonNull(counts.get(text)).tags()
+                        .containsKey(tag.id()) ? new ReviewEvent.Suggested(origin, tag) : null);
+    }
+
+    /* A decision does not say which one it is. That follows from what happens to the characters that lose their tags. */
+    private void readDecisions(Handle text, List<Step> steps) {
+        Set<String> named = namedByDecisions(steps);
+        Map<Tag, Boolean> certain = new LinkedHashMap<>();
+        Map<Tag, Boolean> likely = new LinkedHashMap<>();
+        for (Step step : named.isEmpty() ? List.<Step>of() : steps) {
+            Map<String, JsonObject> lost = tags(step.before());
+            lost.entrySet().removeIf(each -> !named.contains(SuggestionKeys.id(each.getValue()))
+                    || step.after().has(each.getKey()) || !step.before().has(SuggestionKeys.DECIDED));
+            lost.forEach((key, tag) -> {
+                boolean formats = key.startsWith(SuggestionKeys.FORMAT);
+                boolean accepted = formats
+                        ? orNull(step.after().get(key.substring(SuggestionKeys.FORMAT.length())))
+                                .equals(orNull(tag.get("after")))
+                        : step.removes() != key.equals(SuggestionKeys.INSERTION);
+                // A character with several tags can be removed for any of them.
+                boolean doubtful = step.removes() ? formats || lost.size() > 1
+                        : SuggestionKeys.pendingTag(step.before(), key) == null;
+                (doubtful ? likely : certain).putIfAbsent(tag(text, tag), accepted);
+            });
+        }
+        // One edit usually accepts all its suggestions, or declines all.
+        Boolean common = certain.values().stream().findFirst().orElse(null);
+        likely.forEach((tag, accepted) -> certain.putIfAbsent(tag, common == null ? accepted : common));
+        Set<String> reported = new HashSet<>();
+        certain.forEach((tag, accepted) -> {
+            if (reported.add(tag.id())) {
+                decided.add(tag.id());
+                events.found(List.of(accepted ? "accepted" : "declined", tag.id()), null,
+                        origin -> new ReviewEvent.Decided(origin, tag, accepted));
+            }
+        });
+    }
+
+    /* Authors and restores set the key of a decision too, but without a length. */
+    private static Set<String> namedByDecisions(List<Step> steps) {
+        Set<String> ids = new HashSet<>();
+        for (Step step : steps) {
+            if (step.after().get(SuggestionKeys.DECIDED) instanceof JsonObject value && value.has("length")) {
+                ids.add(SuggestionKeys.id(value));
+            }
+        }
+        return ids;
+    }
+
+    private static Map<String, JsonObject> tags(JsonObject attributes) {
+        Map<String, JsonObject> tags = new LinkedHashMap<>();
+        for (int i = 0; i < attributes.size(); i++) {
+            JsonObject tag = SuggestionKeys.tag(attributes, attributes.name(i));
+            if (tag != null) {
+                tags.put(attributes.name(i), tag);
+            }
+        }
+        return tags;
+    }
+
+    private static Tag tag(Handle text, JsonObject tag) {
+        return new Tag(text, SuggestionKeys.id(tag),
+                new Author(SuggestionKeys.author(tag), tag.get("name") instanceof JsonString name ? name.value() : ""));
+    }
+
+    /* Returns the user whom a character mentions in the text without pending suggestions, or null. */
+    private static @Nullable Author mentioned(JsonObject attributes) {
+        JsonObject base = SuggestionKeys.baseAttributes(attributes);
+        return MENTION.equals(base.get("$embed")) && !SuggestionKeys.isInserted(attributes)
+                && base.get("$.id") instanceof JsonString id && !id.value().isEmpty()
+                        ? new Author(id.value(), base.get("$.label") instanceof JsonString label ? label.value() : "")
+                        : null;
+    }
+
+    private static JsonValue orNull(@Nullable JsonValue value) {
+        return value == null ? JsonNull.NULL : value;
+    }
+}

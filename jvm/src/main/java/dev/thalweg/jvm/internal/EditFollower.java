@@ -1,0 +1,42 @@
+package dev.thalweg.jvm.internal;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.jvm.StoredEdit;
+import java.time.Instant;
+
+/** The handler of a projection that needs each edit of a document, not only its latest state. */
+public interface EditFollower {
+    /** Returns the time before which edits do not count. */
+    Instant since();
+
+    /** Returns false if an operation with this JSON is of no interest. The document is not loaded for such ones. */
+    boolean mayConcern(String operation);
+
+    /**
+     * Starts to follow a document from the present state of a container.
+     *
+     * @param created when the document was created
+     * @param gap     whether edits before this state were deleted before they were followed
+     */
+    Document start(String documentId, Instant created, Container container, boolean gap);
+
+    /** Loads the state of a document before the first edit that counts, or else the oldest one. Blocks. */
+    @FunctionalInterface
+    interface FirstState {
+        /** Returns a container that only the caller uses. */
+        Container load() throws Exception;
+    }
+
+    /** Follows one document, on one thread at a time. It is dropped after an exception. */
+    interface Document {
+        /**
+         * Called when an edit has been applied to the container. The values of its changes are valid during the call.
+         *
+         * @param counts false for a restore, and for an edit that is too early
+         */
+        void edited(StoredEdit edit, boolean counts);
+
+        /** Called after the last edit of one call of the projection. May block. */
+        void finish(FirstState first) throws Exception;
+    }
+}
