@@ -14,6 +14,7 @@ final class ResettingProxy implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final IntSupplier ports;
+    private volatile boolean refusing;
 
     ResettingProxy(int port) throws IOException {
         this(() -> port);
@@ -42,6 +43,11 @@ final class ResettingProxy implements AutoCloseable {
         }
     }
 
+    /** Sets whether new connections are closed at once. */
+    void refuse(boolean refusing) {
+        this.refusing = refusing;
+    }
+
     @Override
     public void close() throws IOException {
         server.close();
@@ -52,6 +58,10 @@ final class ResettingProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket near = server.accept();
+                if (refusing) {
+                    near.close();
+                    continue;
+                }
                 Socket far = new Socket(InetAddress.getLoopbackAddress(), ports.getAsInt());
                 near.setTcpNoDelay(true);
                 far.setTcpNoDelay(true);

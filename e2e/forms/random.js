@@ -1,0 +1,107 @@
+// What the pages of FormsRandomIT share: the document, drafts, and the description of the page that the test reads.
+import { client, id } from "./client.ts";
+import { configurations, schema } from "./target/random-schema.ts";
+
+export const newRow = () => ({ article: "", count: 0 });
+export const statusText = ({ unsaved }, container) => ("merge" in container ? "Draft" : unsaved ? "Not saved" : "Saved");
+
+/** Moves a row up, or the first one to the end. */
+export function move(lines, line) {
+    const index = lines.indexOf(line);
+    lines.moveToIndex(index === 0 ? lines.length : index - 1, index);
+}
+
+// Messages must not move the controls while the test aims at them. Painting would only cost time.
+document.head.insertAdjacentHTML("beforeend", `<style>
+    .thalweg-error, .thalweg-editor, .MuiFormHelperText-root { position: absolute; pointer-events: none; }
+    output { display: none; }
+    body { opacity: 0; }
+    *, ::before, ::after { caret-animation: manual; transition: none !important; animation: none !important; }
+</style>`);
+document.body.insertAdjacentHTML("afterbegin", `<nav>
+    <button data-action="draft">Draft</button> <button data-action="save">Save</button> <button data-action="cancel">Cancel</button>
+    <a data-action="link" href="${location.search}&amp;next">Next</a>
+</nav>`);
+
+const all = (selector) => [...document.querySelectorAll(selector)];
+const rowOf = (element) => element.closest("li")?.querySelector("output").textContent ?? "";
+const keyOf = (element) => `${rowOf(element)}/${element.dataset.field}`;
+
+function place(element) {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x: x + width / 2, y: y + height / 2, enabled: !element.disabled && element.ariaDisabled !== "true" };
+}
+
+function takeReturned() {
+    const works = JSON.parse(sessionStorage.getItem(id) ?? "[]");
+    sessionStorage.removeItem(id);
+    return works;
+}
+
+/* Work can return after the test has last looked at a page. */
+function listen(container) {
+    container.onReturnedWork(({ document: seen }) =>
+        sessionStorage.setItem(id, JSON.stringify([...takeReturned(), JSON.stringify(seen.initialObjects.order.toJson())])));
+}
+
+/** @param render shows the form of a container in place of the previous one */
+export async function start(render) {
+    const container = await client.openExisting(id, schema, { store: new URLSearchParams(location.search).get("store") ?? undefined });
+    const show = (each) => render(each, each.initialObjects.order.viewWith(configurations.order).root);
+    const [typed, removed] = [[], []];
+    let draft;
+    let busy = 0;
+    let merges = 0;
+
+    const actions = {
+        async draft() {
+            if (!draft) {
+                listen(draft = await client.draft(id, schema));
+                show(draft);
+            }
+        },
+        async save() {
+            if (await draft?.merge().then(() => true, (error) => (error.status === 403 || error.code === "state" ? false : Promise.reject(error)))) {
+                merges++;
+                await actions.cancel();
+            }
+        },
+        async cancel() {
+            const closed = draft?.close();
+            draft = undefined;
+            show(container);
+            await closed;
+        },
+    };
+    const run = (action) => action && (busy++, action().finally(() => busy--));
+    addEventListener("click", ({ target }) => {
+        if (target.dataset.action === "remove") {
+            removed.push(rowOf(target));
+        }
+        run(actions[target.dataset.action]);
+    }, true);
+    addEventListener("keydown", ({ key }) => key === "F2" && run(actions.save));
+    addEventListener("input", ({ target }) => target.type === "text" && target.dataset.field && typed.push({ key: keyOf(target), value: target.value }), true);
+    listen(container);
+    show(container);
+
+    window.container = container;
+    window.isBusy = () => busy > 0;
+    window.look = () => JSON.stringify({
+        status: document.querySelector("#status")?.textContent ?? "",
+        settled: container.connectionState === "connected" && !container.dirty && !container.readOnly,
+        merges,
+        active: document.activeElement.dataset.field ? keyOf(document.activeElement) : "",
+        controls: all("[data-field]").map((control) => ({
+            key: keyOf(control),
+            value: control.type === "checkbox" ? String(control.checked) : control.value ?? control.textContent,
+            invalid: control.ariaInvalid === "true",
+            ...place(control),
+        })),
+        buttons: all("[data-action]").map((button) => ({ key: button.dataset.action, value: "", invalid: false, ...place(button) })),
+        returnedValues: all(".thalweg-returned q").map((quote) => quote.textContent),
+        returnedWork: takeReturned(),
+        typed: typed.splice(0),
+        removed: removed.splice(0),
+    });
+}
