@@ -21,9 +21,13 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedArrayNode;
 import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.storage.Blobs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -172,10 +176,11 @@ class CollectionTest {
             SharedDocument<SharedString> report = get(ada.open("report", type));
             kept = get(report.uploadBlob(new byte[] {1}));
             deleted = get(report.uploadBlob(new byte[] {2}));
-            report.edit(text -> List.of(kept, deleted).forEach(image -> addImage(text, image)));
+            Handle lost = get(report.uploadBlob(new byte[] {3}));
+            report.edit(text -> List.of(kept, deleted, lost).forEach(image -> addImage(text, image)));
             get(report.synced());
             int point = report.sequenceNumber();
-            report.edit(text -> text.removeText(0, 1));
+            report.edit(text -> text.removeText(0, 2));
             get(report.synced());
             report.disconnect();
             await().atMost(Duration.ofSeconds(60)).until(() -> !has(ada, type, deleted));
@@ -187,7 +192,12 @@ class CollectionTest {
             report.connect();
             assertThat(next(rejected).reason()).contains("refers to " + deleted.path());
 
-            assertThat(get(ada.restore("report", point)).omitted()).isEmpty();
+            ManagedStore store = (ManagedStore) service.server().replicas().store();
+            DocumentKey key = new DocumentKey("acme", "report");
+            await().until(() -> store.deleteObjects(key, List.of(Blobs.id(new byte[] {3})),
+                    Set.copyOf(store.commits(key))));
+            assertThat(get(ada.restore("report", point)).omitted())
+                    .containsExactly("body: the attachment " + lost.path() + ", which has been deleted");
             assertThat(get(get(ada.openExisting("report", type)).readBlob(deleted))).containsExactly(2);
         }
     }

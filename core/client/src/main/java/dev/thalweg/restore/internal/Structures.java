@@ -188,6 +188,10 @@ final class Structures {
             if (earlier.resolve(path) instanceof Resolved.Structure found && missing(path)) {
                 return JsonValue.of(structure(part, path, found.object()).path());
             }
+            // An image of a rich text has such a path, and the service would reject it like the handle.
+            if (earlier.resolve(path) instanceof Resolved.Attachment && handle(part, path) == null) {
+                return JsonNull.NULL;
+            }
         }
         if (value instanceof JsonObject object) {
             JsonObject.Builder members = JsonObject.builder();
