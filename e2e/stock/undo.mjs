@@ -71,6 +71,20 @@ undoAll();
 await allShow("We never ship in 30 days.", "rope 4");
 console.log("named");
 
+const bea = await open(current, "Bea");
+bea.table.setCell(0, 1, 4);
+await bea.container.synced();
+// Nobody receives anything until the next timer.
+ada.text.removeText(0, 14);
+await Promise.resolve();
+undoAll();
+await Promise.resolve();
+bea.text.insertText(9, "! ");
+await allShow("We never ! ship in 30 days.", "rope 4");
+bea.text.removeText(9, 11);
+await allShow("We never ship in 30 days.", "rope 4");
+console.log("crossed");
+
 const point = ada.container.sequenceNumber;
 await removeAll();
 await allShow("");

@@ -101,7 +101,7 @@ class ModuleDocumentsIT {
         String port = String.valueOf(URI.create(browser.server().address("")).getPort());
         assertThat(ProcessCommand.of("node", "e2e/stock/undo.mjs", "web/target/module/thalweg-full.js",
                 ReleasedClient.unpack(folder).toString(), port, folder.resolve("store").toString()).folder(ROOT).run()
-                .lines()).containsExactly("cancelled", "named", "restored", "stored", "resubmitted");
+                .lines()).containsExactly("cancelled", "named", "crossed", "restored", "stored", "resubmitted");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.DeferredJoin;
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
@@ -364,7 +365,8 @@ final class Connection {
                 reconnect(Failure.temporary(0, "the service did not answer the connect request"));
             }
         });
-        Client client = container.services.client();
+        Client own = container.services.client();
+        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE));
         opening.delta = document
                 .connect(new ConnectionRequest(client, opening.idle ? ConnectionMode.READ : client.mode(),
                         refreshToken), opening);

@@ -270,6 +270,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private @Nullable Problem problem;
         private @Nullable ProtocolException undecodable;
         private boolean applied;
+        private boolean missesCopy;
         /* Those of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
 
@@ -308,6 +309,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                             Operation operation = operation(envelope, message.sequenceNumber(), clientId);
                             operations.add(operation);
                             problem = worse(problem, copies.check(operation, message.referenceSequenceNumber()));
+                            missesCopy |= copies.missesCopy(operation, message.referenceSequenceNumber());
                             String removed = garbage.refusal(operation);
                             problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
                         }
@@ -360,6 +362,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             SequencedMessage message = messages.get(0);
             return JsonValue.of(true).equals(first.metadata().get("overtaken")) || container.parts.recent.hasOtherAfter(
                     message.referenceSequenceNumber(), String.valueOf(message.clientId()), first.batchId());
+        }
+
+        @Override
+        public boolean missesCopy() {
+            return missesCopy;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Nacks {
     static final int TOO_LARGE = 413;
-    /** Why the service defers an undo or a restore that only has to be rebased. */
-    static final String OUTDATED = "Another client has removed or brought back content meanwhile";
 
     private final Container container;
     private final Connection connection;
@@ -72,7 +71,7 @@ final class Nacks {
             return;
         }
         connection.refreshToken |= worst.code() == 403;
-        if (worst.message().equals(OUTDATED)) {
+        if (worst.message().equals(Rebasing.OUTDATED)) {
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));

@@ -1,11 +1,12 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica.Operation;
 import dev.thalweg.container.internal.Replica.Problem;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restores;
-import dev.thalweg.dds.sequence.internal.Original;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -17,18 +18,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operations of undos and restores that may bring back what is back already, because their author has not seen
- * the undo or restore of another client, or that may miss an edit of the original. The author can tell when it has
- * caught up.
+ * the undo or restore of another client, or that may miss an edit of the original, and the edits that miss a copy. The
+ * author can tell when it has caught up.
  */
 final class RecentCopies {
-    private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Nacks.OUTDATED);
+    private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Rebasing.OUTDATED);
 
-    private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack) {}
+    /** @param removal the latest removal that it reverts, or 0 */
+    private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
+            int removal) {}
 
     private final Container container;
     private final int loadedAt;
     /* Those after the minimum sequence number, oldest first. */
     private final ArrayDeque<Edit> edits = new ArrayDeque<>();
+    /* Those of them that revert a removal. Every operation is compared with these. */
+    private final ArrayDeque<Edit> copies = new ArrayDeque<>();
 
     RecentCopies(Container container, int loadedAt) {
         this.container = container;
@@ -38,13 +43,20 @@ final class RecentCopies {
     /** Called for each operation that is applied. */
     void applied(Operation operation, OperationContext context) {
         while (!edits.isEmpty() && edits.getFirst().sequenceNumber <= context.minimumSequenceNumber()) {
-            edits.removeFirst();
+            if (edits.removeFirst().removal > 0) {
+                copies.removeFirst();
+            }
         }
         String path = operation.path();
+        List<Original> names = names(operation.edit());
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
-                context.referenceSequenceNumber(), bringsBack(operation, names(operation.edit())));
+                context.referenceSequenceNumber(), bringsBack(operation, names),
+                restoresTree(operation) ? Integer.MAX_VALUE : removal(names));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
+            if (edit.removal > 0) {
+                copies.add(edit);
+            }
         }
     }
 
@@ -56,12 +68,7 @@ final class RecentCopies {
             return null;
         }
         // Whoever has not seen a removal may have edited or removed the same units.
-        int removal = 0;
-        for (Original name : names) {
-            if (Original.member(name).equals(Original.MEMBER)) {
-                removal = Math.max(removal, name.removal() < 0 ? Integer.MAX_VALUE : name.removal());
-            }
-        }
+        int removal = removal(names);
         String path = operation.path();
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
@@ -78,16 +85,51 @@ final class RecentCopies {
                 ? OUTDATED : null;
     }
 
+    /** Returns whether the author of an operation has seen neither a removal nor the copy that another has inserted. */
+    boolean missesCopy(Operation operation, int reference) {
+        for (Iterator<Edit> older = copies.descendingIterator(); older.hasNext();) {
+            Edit edit = older.next();
+            if (edit.sequenceNumber <= reference) {
+                break;
+            }
+            if (edit.removal > reference && edit.path.equals(operation.path())
+                    && !edit.clientId.equals(operation.clientId())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* A removal that was pending comes after all reference sequence numbers that matter. */
+    private static int removal(List<Original> names) {
+        int removal = 0;
+        for (Original name : names) {
+            if (name.isCopy()) {
+                removal = Math.max(removal, name.removal() < 0 ? Integer.MAX_VALUE : name.removal());
+            }
+        }
+        return removal;
+    }
+
     /* Only clients that can rebase their undos mark them. */
     private boolean bringsBack(Operation operation, List<Original> names) {
         JsonObject edit = operation.edit();
+        return edit != null && (!names.isEmpty() || edit.has(Restores.UNDOES) || restores(operation));
+    }
+
+    /* An undo in a tree brings back the nodes themselves. Only a restore copies them, and does not name their removal. */
+    private boolean restoresTree(Operation operation) {
+        JsonObject edit = operation.edit();
+        return edit != null && edit.has("changeset") && restores(operation);
+    }
+
+    private boolean restores(Operation operation) {
         Quorum.Member sender = container.quorum.member(operation.clientId());
-        return edit != null && (!names.isEmpty() || edit.has(Restores.UNDOES)
-                || sender != null && RestoreClient.is(sender.client()));
+        return sender != null && RestoreClient.is(sender.client());
     }
 
     private static List<Original> names(@Nullable JsonObject edit) {
-        if (edit == null || !edit.has("ops") && !edit.has(Original.MEMBER) && !edit.has(Original.PRECEDES)) {
+        if (edit == null || !edit.has("ops") && Original.read(edit) == null) {
             return List.of();
         }
         List<Original> names = new ArrayList<>();

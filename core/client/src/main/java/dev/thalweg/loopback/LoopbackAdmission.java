@@ -109,7 +109,8 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         Decision decision;
         try {
             batch = replica(document, rules != null).prepare(messages);
-            decision = Decision.of(batch.problem());
+            // All clients of this service are of its release.
+            decision = batch.missesCopy() ? Decision.outdated() : Decision.of(batch.problem());
             if (decision instanceof Decision.Accept) {
                 if (rules != null) {
                     rules.prepare(document.documentId, batch);

@@ -101,7 +101,8 @@ final class CounterTracker extends Tracker<CounterOperation> {
         private @Nullable Reason add(long difference, List<Runnable> back) {
             Undoable reverted = last;
             Undoable next = new Undoable(restores);
-            restores.undoing(reverted.lastAcknowledged(),
+            restores.reverted = reverted;
+            restores.undoing(reverted.start(),
                     () -> perform(new PendingIncrement(next), () -> counter.increment(difference)));
             next.reverts(reverted);
             last = next;

@@ -4,7 +4,10 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
+import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonString;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two users remove the same letters, as text and as rows. Only the first removal can be undone, whenever that happens. */
@@ -200,6 +204,140 @@ class ConcurrentUndoTest {
         assertTextSettlesAs("abXYcde");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, axbcde", "2, abxcde", "4, abcdxe"})
+    void aResubmittedInsertionKeepsItsSideOfALaterCopy(int position, String expected) {
+        writeBetween(second, position, "x");
+        remove(first, 1, 4);
+        reconnect();
+        assertSettlesAs("axe");
+        firstUndo.undoOperation();
+        assertSettlesAs(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, axbcde", "2, abxcde", "4, abcdxe"})
+    void aConcurrentInsertionKeepsItsSideOfALaterCopy(int position, String expected) {
+        second.connect();
+        rig.service.settle();
+        remove(first, 1, 4);
+        first.flush();
+        writeBetween(second, position, "x");
+        assertSettlesAs("axe");
+        firstUndo.undoOperation();
+        assertSettlesAs(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16})
+    void anInsertionBehindARemovalAndAnUndoCross(int steps) {
+        writeBetween(second, 4, "x");
+        remove(first, 1, 4);
+        rig.service.settle();
+        second.connect();
+        for (int i = 0; i < steps; i++) {
+            rig.service.step();
+        }
+        firstUndo.undoOperation();
+        first.flush();
+        assertSettlesAs("abcdxe");
+    }
+
+    @Test
+    void anInsertionKeepsItsSideIfItsNeighboursStayRemoved() {
+        writeBetween(second, 2, "x");
+        remove(first, 1, 3);
+        first.flush();
+        rig.service.advance(20_000);
+        remove(first, 1, 2);
+        rig.service.settle();
+        firstUndo.undoOperation();
+        reconnect();
+        assertSettlesAs("axde");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 20_000})
+    void anUndoReturnsBetweenTheCopiesOfAnotherUser(int millis) {
+        second.connect();
+        remove(second, 2, 3);
+        rig.service.advance(millis);
+        remove(first, 1, 3);
+        rig.service.advance(millis);
+        first.runTransaction(() -> writeBetween(first, 0, "x"));
+        rig.service.advance(millis);
+        firstUndo.undoOperation();
+        firstUndo.undoOperation();
+        assertSettlesAs("abde");
+        secondUndo.undoOperation();
+        assertSettlesAs("abcde");
+    }
+
+    @Test
+    void cancellingKeepsThePlaceOfAnEarlierPendingRemoval() {
+        type(second, 5, "xyz");
+        second.flush();
+        get(second, SharedString.TYPE).removeText(6, 7);
+        second.flush();
+        second.runTransaction(() -> get(second, SharedString.TYPE).removeText(5, 7));
+        secondUndo.undoOperation();
+        List<String> seen = new ArrayList<>();
+        first.subscribe(event -> seen.add(get(first, SharedString.TYPE).getText()));
+        reconnect();
+        assertTextSettlesAs("abcdexz");
+        assertThat(seen).contains("abcdexyz");
+    }
+
+    @Test
+    void theUndoOfAnIncrementThatWasOnItsWayGivesWayToARestore() {
+        SharedCounter counter = get(second, SharedCounter.TYPE);
+        secondUndo.track(counter);
+        second.connect();
+        rig.service.settle();
+        int point = first.sequenceNumber();
+        counter.increment(4);
+        second.flush();
+        second.disconnect();
+        secondUndo.undoOperation();
+        rig.service.settle();
+        assertThat(get(first, SharedCounter.TYPE).value()).isEqualTo(4);
+        Container restorer = rig.join(RestoreClient.of(ContainerServices.WRITER, point)).container;
+        get(restorer, SharedCounter.TYPE).increment(-4);
+        rig.service.settle();
+        second.connect();
+        rig.service.advance(20_000);
+        assertThat(get(first, SharedCounter.TYPE).value()).isZero();
+        assertThat(counter.value()).isZero();
+    }
+
+    @Test
+    void theUndoAndRedoOfANewRowNeverShowItEmpty() {
+        second.runTransaction(() -> writeBetween(second, 5, "x"));
+        second.flush();
+        secondUndo.undoOperation();
+        second.flush();
+        secondUndo.redoOperation();
+        List<String> seen = new ArrayList<>();
+        first.subscribe(event -> seen.add(rows(first)));
+        reconnect();
+        assertSettlesAs("abcdex");
+        assertThat(seen.subList(seen.indexOf("abcdex"), seen.size())).containsOnly("abcdex");
+    }
+
+    @Test
+    void editsThatAreSentDuringARemovalAndItsUndoReachTheCopy() {
+        second.connect();
+        rig.service.settle();
+        remove(first, 1, 4);
+        first.flush();
+        firstUndo.undoOperation();
+        first.flush();
+        writeBetween(second, 2, "x");
+        replace(second, 3, "C");
+        second.flush();
+        assertSettlesAs("abxCde");
+    }
+
     @Test
     void editsThatAreStoredJustBeforeARemovalReachItsUndo() {
         second.connect();
@@ -263,7 +401,7 @@ class ConcurrentUndoTest {
         second.flush();
         rig.service.advance(20_000);
         assertThat(events).anyMatch(
-                event -> event instanceof ContainerEvent.Nacked nacked && nacked.nack().message().equals(Nacks.OUTDATED));
+                event -> event instanceof ContainerEvent.Nacked nacked && nacked.nack().message().equals(Rebasing.OUTDATED));
         assertThat(second.dirty()).isFalse();
     }
 

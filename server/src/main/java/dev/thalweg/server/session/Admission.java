@@ -105,8 +105,9 @@ final class Admission {
                     unreadable = Decision.tooLarge(e);
                 }
             }
-            decision = judge(
-                    new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable), user);
+            decision = member.rebases() && edit != null && edit.missesCopy() ? Decision.outdated()
+                    : judge(new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable),
+                            user);
         } catch (GivenUp e) {
             throw e;
         } catch (StoreException e) {

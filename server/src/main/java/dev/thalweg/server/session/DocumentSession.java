@@ -1,5 +1,6 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Client;
@@ -143,7 +144,8 @@ final class DocumentSession implements Ordering.Results {
         }
         TokenClaims claims = DocumentLock.granted(lock, newcomer);
         Client client = Grants.client(newcomer.request(), claims);
-        Member member = new Member(newcomer.newClientId(), client, peer);
+        Member member = new Member(newcomer.newClientId(), client, peer,
+                newcomer.request().client().scopes().contains(Rebasing.SCOPE));
         Frame success = success(newcomer, claims, member);
         members.put(member.clientId(), member);
         fanout.add(peer);

@@ -56,6 +56,11 @@ public sealed interface Decision {
         };
     }
 
+    /** Returns the decision for a batch that {@linkplain Replica.Batch#missesCopy misses a copy}. */
+    static Decision outdated() {
+        return new Defer(Rebasing.OUTDATED, 0);
+    }
+
     /** Returns the decision for a batch that must be checked, but needs too much memory for that. */
     static Decision tooLarge(Replica.TooLarge cause) {
         return new Reject("The edit is too large to be checked: " + cause.getMessage());

@@ -142,6 +142,9 @@ public interface Replica {
         /** Returns whether its author had not seen all earlier batches of other clients when it made the batch. */
         boolean concurrent();
 
+        /** Returns whether content that its author may have edited has been removed and brought back meanwhile. */
+        boolean missesCopy();
+
         /** Returns the release of its author's application, or 0. */
         int release();
 

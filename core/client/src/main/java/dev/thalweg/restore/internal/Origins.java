@@ -1,6 +1,6 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.dds.sequence.internal.Original;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.Survivors.Range;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.sequence.internal.Original;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.string.IntervalCollection;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SequenceInterval;

@@ -2,17 +2,20 @@ package dev.thalweg.dds.counter;
 
 import dev.thalweg.dds.counter.CounterOperation.Increment;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.Undoable;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The pending undos and redos of a counter. They are dropped if another client has reverted the same increment. */
 @SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
 final class PendingUndos {
     private static final class Undo {
         final Increment increment;
-        /* See Restores.undoes and Restores.count. */
+        /* See Restores.undoes, Restores.count and Restores.reverted. */
         final int undoes;
         final int count;
+        final @Nullable Undoable reverted;
         /* Whether another client has undone the same restore. */
         boolean repeated;
 
@@ -20,6 +23,12 @@ final class PendingUndos {
             this.increment = increment;
             undoes = restores.undoes;
             count = restores.count();
+            reverted = restores.reverted;
+        }
+
+        /* What it reverts may have been acknowledged since it was made. */
+        int target() {
+            return reverted == null ? undoes : reverted.start();
         }
     }
 
@@ -39,7 +48,7 @@ final class PendingUndos {
 
     /** Called for an increment of another client that undoes the edit with a sequence number. */
     void remote(int undoes) {
-        undos.forEach(undo -> undo.repeated |= undo.undoes == undoes);
+        undos.forEach(undo -> undo.repeated |= undoes < Integer.MAX_VALUE && undo.target() == undoes);
     }
 
     void acknowledged(Increment increment) {
@@ -63,6 +72,6 @@ final class PendingUndos {
     }
 
     private boolean isNeedless(Undo undo) {
-        return undo.repeated || restores.haveReverted(undo.undoes, undo.count);
+        return undo.repeated || restores.haveReverted(undo.target(), undo.count);
     }
 }

@@ -2,7 +2,6 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
-import dev.thalweg.dds.sequence.internal.Original;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -33,9 +32,11 @@ public final class Restores {
     public IntFunction<@Nullable Original> names = position -> null;
     /**
      * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
-     * otherwise 0. In a string or a matrix, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
+     * otherwise 0. Except in a tree, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
      */
     public int undoes;
+    /** The increment that is being undone or redone, unless the undo comes from a store. */
+    public @Nullable Undoable reverted;
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
 
@@ -113,6 +114,7 @@ public final class Restores {
             edit.run();
         } finally {
             undoes = 0;
+            reverted = null;
         }
     }
 }

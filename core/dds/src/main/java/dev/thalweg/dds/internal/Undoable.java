@@ -54,7 +54,7 @@ public final class Undoable {
         return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : 0;
     }
 
-    /** Returns the value of {@link Restores#undoes} for the edit of a string or a matrix that reverts this one. */
+    /** Returns the value of {@link Restores#undoes} for the edit of a string, a matrix or a counter that reverts this one. */
     public int start() {
         return lastAcknowledged() == 0 ? Integer.MAX_VALUE : lastAcknowledged();
     }

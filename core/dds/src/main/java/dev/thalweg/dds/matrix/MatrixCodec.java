@@ -1,6 +1,6 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.sequence.internal.Original;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -47,7 +47,8 @@ final class MatrixCodec {
         }
         if (edits.get(0) instanceof SequenceEdit.Insert insert) {
             return JsonObject.builder().put("pos1", insert.position()).put("seg", segment(insert.length(), NO_HANDLE))
-                    .put("type", INSERT).putIfPresent(Original.MEMBER, Original.write(insert.original()));
+                    .put("type", INSERT)
+                    .putIfPresent(Original.member(insert.original()), Original.write(insert.original()));
         }
         SequenceEdit.Remove remove = (SequenceEdit.Remove) edits.get(0);
         return JsonObject.builder().put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);

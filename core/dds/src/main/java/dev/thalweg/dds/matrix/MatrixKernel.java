@@ -303,7 +303,13 @@ final class MatrixKernel
         write.newer = null;
         if (!write.done && !row.forgotten() && !column.forgotten()) {
             Cell cell = Cells.open(row, column);
+            Write cleared = cell.newest;
             cell.add(write);
+            if (moves && write.copies && cleared != null && cleared.copies && cleared.value == null) {
+                // The undo of an insertion clears the cells before it removes their line. The redo cancels both.
+                cleared.done = true;
+                cell.remove(cleared);
+            }
             if (moves) {
                 changed(row, column, cell.shown());
             }

@@ -1,6 +1,6 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.sequence.internal.Original;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;

@@ -26,7 +26,7 @@ final class Compaction {
         set.clear();
     }
 
-    private void queue(Run run) {
+    void queue(Run run) {
         Node leaf = run.parent;
         if (leaf != null && !leaf.queued) {
             leaf.queued = true;
@@ -92,7 +92,7 @@ final class Compaction {
     }
 
     private static boolean obsolete(Run run) {
-        return run.original == null && run.copy == null && expired(run);
+        return run.original == null && run.copy == null && expired(run) && !run.isAwaited();
     }
 
     private static boolean expired(Run run) {
@@ -125,8 +125,8 @@ final class Compaction {
         if (run.tags != null) {
             run.tags = Tracked.current(run.tags);
         }
-        if (run.precedes != null && !run.hasRemovedNeighbour()) {
-            run.precedes = null;
+        if (run.neighbour != null && !run.hasRemovedNeighbour()) {
+            run.neighbour = null;
         }
     }
 
@@ -156,7 +156,7 @@ final class Compaction {
 
     private static boolean plainText(Run run) {
         return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
-                && run.original == null && run.copy == null && run.precedes == null && run.content instanceof String;
+                && run.original == null && run.copy == null && run.neighbour == null && run.content instanceof String;
     }
 
     private static void join(Node leaf, int from, int to, int length) {

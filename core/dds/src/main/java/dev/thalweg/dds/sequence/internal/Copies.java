@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
 import java.util.Iterator;
@@ -30,18 +31,31 @@ public final class Copies {
 
     /** Notes the name of a run whose first removal has just been sequenced, if it outlasts the window. */
     void removed(Run run, int sequenceNumber) {
-        boolean needed = run.tags != null || run.original != null;
-        // Pending text is resubmitted before all tombstones at its position, so that only a name keeps its place.
-        Run left = run.content instanceof Units || sequence.pending.isEmpty() ? null
-                : RunTree.nearest(run, Item.SHOWN, false);
-        for (; left != null && left.pending() && left.precedes == null && left.original == null && run.removedByOthers;
-                left = RunTree.nearest(left, Item.SHOWN, false)) {
-            left.precedes = run;
-            needed = true;
-        }
-        if (needed && run.insertion.sequenceNumber < sequenceNumber) {
+        // Pending units are resubmitted before all tombstones at their position, so that only a name keeps their place.
+        boolean names = run.removedByOthers && !sequence.pending.isEmpty();
+        Run left = names ? RunTree.nearest(run, Item.SHOWN, false) : null;
+        Run right = names ? RunTree.adjacent(run, true) : null;
+        if ((run.tags != null || run.original != null || run.isAwaited() || isNew(left) || isNew(right))
+                && run.insertion.sequenceNumber < sequenceNumber) {
             register(run, key(sequenceNumber, RunTree.before(run, View.at(sequenceNumber - 1))));
         }
+        for (; left != null && isNew(left) && (left.neighbour == null || left.follows);
+                left = RunTree.nearest(left, Item.SHOWN, false)) {
+            setNeighbour(left, run, false);
+        }
+        for (Run last = run; right != null && isNew(right) && right.neighbour == null;
+                right = RunTree.adjacent(right, true)) {
+            last = lastUnit(last);
+            setNeighbour(right, last, true);
+        }
+    }
+
+    private static boolean isNew(@Nullable Run run) {
+        return run != null && run.pending() && run.original == null;
+    }
+
+    private Run lastUnit(Run run) {
+        return run.length == 1 ? run : sequence.tree.split(run, run.length - 1);
     }
 
     private static long key(int sequenceNumber, int position) {
@@ -86,12 +100,12 @@ public final class Copies {
         return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1);
     }
 
-    /** Returns the name of the tombstone that a pending run precedes, or null. */
+    /** Returns the name of the tombstone next to which a pending run was inserted, or null. */
     @Nullable
     Original neighbour(Run run) {
-        Long key = run.precedes != null && run.hasRemovedNeighbour() ? run.precedes.name : null;
-        return key == null || run.content instanceof Units ? null
-                : new Original((int) (key >> 32), key.intValue(), Original.NO_COPY);
+        Long key = run.neighbour != null && run.hasRemovedNeighbour() ? run.neighbour.name : null;
+        return key == null ? null
+                : new Original((int) (key >> 32), key.intValue(), run.follows ? Original.BEHIND : Original.BEFORE);
     }
 
     /**
@@ -103,19 +117,26 @@ public final class Copies {
     void inserted(Run run, SequenceEdit.Insert insert, @Nullable Run left, @Nullable View view) {
         Run right = view == null ? null : RunTree.adjacent(run, true);
         right = right == null || right.shown > 0 ? null : sequence.tree.find(insert.position() + run.length, view);
-        if (right != null && right.removals != null && (right.tags != null || right.copy != null)) {
-            precede(run, right);
-        } else if (insert.original() == null && left != null && left.precedes != null && left.precedes.copy == null) {
-            run.precedes = left.precedes;
+        if (right != null && mayReturn(right)) {
+            setNeighbour(run, right, false);
+        } else if (left != null && mayReturn(left)) {
+            setNeighbour(run, lastUnit(left), true);
+        } else if (insert.original() == null && left != null && left.neighbour != null && left.neighbour.copy == null) {
+            setNeighbour(run, left.neighbour, left.follows);
         }
         if (insert.original() != null) {
             link(run.insertion, insert.original());
         }
+        changed |= view != null && run.neighbour != null && !sequence.pending.isEmpty();
     }
 
-    private void precede(Run run, @Nullable Run tombstone) {
-        run.precedes = tombstone;
-        changed |= tombstone != null && !sequence.pending.isEmpty();
+    private static boolean mayReturn(Run run) {
+        return run.removals != null && (run.tags != null || run.copy != null);
+    }
+
+    private static void setNeighbour(Run run, @Nullable Run tombstone, boolean follows) {
+        run.neighbour = tombstone;
+        run.follows = follows;
     }
 
     /* Finds the tombstones of a name, as far as this client has them. */
@@ -124,7 +145,7 @@ public final class Copies {
         if (view == null && (name.removal() <= 0 || name.removal() > stamp.reference)) {
             return;
         }
-        if (name.exchanged() == Original.NO_COPY) {
+        if (!name.isCopy()) {
             Run run = stamp.get(0);
             long key = key(name.removal(), name.position());
             Run next = view == null ? named(key)
@@ -132,7 +153,12 @@ public final class Copies {
             if (next != null && next.removedAt() == name.removal() && stamp.pending()) {
                 register(next, key);
             }
-            precede(run, next);
+            boolean follows = name.exchanged() == Original.BEHIND;
+            if (next != null && follows) {
+                shorten(next, 1);
+            }
+            setNeighbour(run, next, follows);
+            changed |= next != null && stamp.pending();
             return;
         }
         for (Run run = stamp.get(0); run != null;) {
@@ -225,7 +251,17 @@ public final class Copies {
         }
         connect(copy, last.copy);
         connect(last, copy);
+        if (!copy.pending()) {
+            passAnchors(last, copy);
+        }
         changed = true;
+    }
+
+    /** Moves the anchors that follow copies. */
+    static void passAnchors(Run tombstone, Run copy) {
+        for (Anchor anchor : tombstone.takeAnchors()) {
+            anchor.attach(anchor.followsCopies ? copy : tombstone, anchor.offset);
+        }
     }
 
     /** Makes one run the copy of another. For null, the other one becomes an end of its chain. */

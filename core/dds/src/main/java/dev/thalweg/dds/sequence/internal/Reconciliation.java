@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,13 +47,14 @@ public final class Reconciliation {
                 }
             }
         }
-        // An earlier resubmission may have moved these away from their tombstones.
+        // Copies are inserted before all tombstones, and an earlier resubmission has moved these there, too.
         typed.sort(RunTree::compare);
         for (Run run : typed) {
-            Run next = Objects.requireNonNull(run.precedes).newest();
-            Run right = RunTree.nearest(run, Item.LIVE, true);
-            if (next != run.precedes && next.live > 0 && right != null && RunTree.compare(right, next) < 0) {
-                sequence.move(run, Objects.requireNonNull(RunTree.adjacent(next, false)));
+            Run next = returned(run, true);
+            Run previous = next == null ? returned(run, false) : null;
+            if (next != null ? RunTree.nearest(run, Item.LIVE, true) != next
+                    : previous != null && RunTree.compare(run, previous) < 0) {
+                sequence.move(run, previous == null ? next : RunTree.nearest(previous, Item.SEQUENCED, true), true);
                 changed = true;
             }
         }
@@ -73,9 +75,28 @@ public final class Reconciliation {
         return changed;
     }
 
+    /* Returns the copy of the nearest units that were removed on one side of a pending run and are back, or null. */
+    private static @Nullable Run returned(Run run, boolean forward) {
+        Run neighbour = Objects.requireNonNull(run.neighbour);
+        for (Run each = forward == run.follows ? RunTree.adjacent(neighbour, forward) : neighbour;
+                each != null && each.live == 0; each = RunTree.adjacent(each, forward)) {
+            Run copy = each;
+            while (copy.live == 0 && copy.copy != null) {
+                copy = copy.copy;
+            }
+            // The author has chosen its side of the copies that it had seen.
+            if (copy.live > 0 && (each == neighbour || copy.insertion.sequenceNumber > run.insertion.reference)) {
+                return copy;
+            }
+        }
+        return null;
+    }
+
     private static boolean resolve(Sequence sequence, Run copy, Run original, List<Run> neighbours) {
         Stamp removal = original.firstRemoval();
-        if (removal != null && (removal.pending() ? removal.range != null : !copy.superseded)) {
+        // The service rejects the decision on a suggestion without its removal.
+        if (removal != null && (!removal.pending() ? !copy.superseded
+                : removal.range != null || original.properties.has(SuggestionKeys.DECIDED))) {
             // The copy stays, but goes behind what others have inserted before the original since.
             Run left = copy;
             for (Run run : neighbours) {
@@ -85,7 +106,7 @@ public final class Reconciliation {
             }
             if (left != copy) {
                 moveInsertions(sequence, copy, left);
-                sequence.move(copy, left);
+                sequence.move(copy, left, false);
             }
             return left != copy;
         }
@@ -134,18 +155,22 @@ public final class Reconciliation {
         }
     }
 
-    /* Moves the pending insertions directly behind a run. Removed ones stay if their copies may return to them. */
+    /*
+     * Moves the pending insertions directly behind a run. Removed ones stay if their copies may return to them,
+     * or if they had their place before the target was removed.
+     */
     private static void moveInsertions(Sequence sequence, Run from, Run to) {
         List<Run> runs = new ArrayList<>();
+        Stamp removal = to.firstRemoval();
         for (Run run = RunTree.adjacent(from, true); run != null && run != to && run.pending();
                 run = RunTree.adjacent(run, true)) {
-            if (run.shown > 0 || run.copy == null) {
+            if (run.shown > 0 || run.copy == null && (removal == null || removal.order < run.insertion.order)) {
                 runs.add(run);
             }
         }
         Run left = to;
         for (Run run : runs) {
-            sequence.move(run, left);
+            sequence.move(run, left, false);
             left = run;
         }
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.internal.Original;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

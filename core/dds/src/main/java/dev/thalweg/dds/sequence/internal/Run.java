@@ -38,9 +38,11 @@ public final class Run extends Item {
     Run original;
     @Nullable
     Run copy;
-    /** The removed units before which its author has inserted it. Their copy goes behind it. */
+    /** The removed units next to which its author has inserted it. Their copy returns to the same side. */
     @Nullable
-    Run precedes;
+    Run neighbour;
+    /** Whether it was inserted behind that neighbour, which is a single unit then. */
+    boolean follows;
     /** Its key in {@link RunTree#named}. */
     @Nullable
     Long name;
@@ -109,14 +111,24 @@ public final class Run extends Item {
         return last;
     }
 
-    /** Returns whether it belongs before a tombstone, by what it {@link #precedes}. That must be in the tree. */
+    /** Returns whether it belongs before a tombstone, by its {@link #neighbour}. That must be in the tree. */
     boolean belongsBefore(Run tombstone) {
-        return precedes != null && RunTree.compare(precedes, tombstone) <= 0;
+        return neighbour != null && RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1);
     }
 
-    /** Returns whether it {@link #precedes} units that may still return. */
+    /** Returns whether its {@link #neighbour} may still return. */
     boolean hasRemovedNeighbour() {
-        return precedes != null && precedes.parent != null && precedes.removals != null;
+        return neighbour != null && neighbour.parent != null && neighbour.removals != null;
+    }
+
+    /** Returns whether an anchor {@linkplain Anchor#waits waits} for its copy. */
+    boolean isAwaited() {
+        for (Anchor anchor : anchors == null ? Anchor.NONE : anchors) {
+            if (anchor.waits) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether an edit has inserted, removed or annotated it. */
@@ -166,7 +178,8 @@ public final class Run extends Item {
         rest.removedByOthers = removedByOthers;
         rest.superseded = superseded;
         rest.overtaken = overtaken;
-        rest.precedes = precedes;
+        rest.neighbour = neighbour;
+        rest.follows = follows;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

@@ -449,12 +449,16 @@ public final class Sequence {
         tree.remove(run);
     }
 
-    /** Moves a pending run directly behind another one. */
-    void move(Run run, Run left) {
+    /** Moves a pending run directly before or behind another one, or for null to the end or the start. */
+    void move(Run run, @Nullable Run other, boolean before) {
         int from = RunTree.shownBefore(run);
         run.insertion.scattered = true;
         tree.remove(run);
-        tree.insertAfter(left, run, run.insertion);
+        if (before) {
+            tree.insertBefore(other, run, run.insertion);
+        } else {
+            tree.insertAfter(other, run, run.insertion);
+        }
         int to = RunTree.shownBefore(run);
         if (run.shown > 0 && from != to) {
             observer.removed(from, run);
@@ -600,11 +604,11 @@ public final class Sequence {
         }
         for (int i = 0; i < selection.size(); i++) {
             Run run = selection.get(i);
-            if (run.firstRemoval() == stamp) {
-                copies.removed(run, stamp.sequenceNumber);
-            }
             if (run.anchors != null && run.live == 0) {
                 Anchor.slide(run);
+            }
+            if (run.firstRemoval() == stamp) {
+                copies.removed(run, stamp.sequenceNumber);
             }
         }
         selection.clear();

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 

@@ -47,9 +47,9 @@ public final class Tracked extends RunSet {
     public Tracked(Sequence sequence, SequenceEdit edit, boolean behind) {
         this(edit, sequence, behind);
         if (edit instanceof SequenceEdit.Remove remove) {
-            gap = sequence.positions().gapAnchor(behind ? remove.end() : remove.start(), null, behind);
+            setGap(behind ? remove.end() : remove.start(), null);
         } else if (edit instanceof SequenceEdit.Obliterate obliterate) {
-            gap = sequence.positions().gapAnchor(obliterate.first() + (obliterate.withFirst() ? 0 : 1), null, false);
+            setGap(obliterate.first() + (obliterate.withFirst() ? 0 : 1), null);
         }
     }
 
@@ -69,8 +69,22 @@ public final class Tracked extends RunSet {
     void findGap(List<Run> runs) {
         if (!runs.isEmpty() && !(edit instanceof SequenceEdit.Annotate)) {
             Run nearest = runs.get(behind ? runs.size() - 1 : 0);
-            gap = sequence.positions().gapAnchor(RunTree.shownBefore(nearest) + (behind ? nearest.shown : 0), null,
-                    behind);
+            setGap(RunTree.shownBefore(nearest) + (behind ? nearest.shown : 0), null);
+        }
+    }
+
+    private void setGap(int position, @Nullable View view) {
+        releaseGap();
+        gap = sequence.positions().gapAnchor(position, view, behind);
+        gap.waits = true;
+    }
+
+    private void releaseGap() {
+        if (gap != null) {
+            if (gap.run != null) {
+                sequence.compaction.queue(gap.run);
+            }
+            gap.release();
         }
     }
 
@@ -133,10 +147,7 @@ public final class Tracked extends RunSet {
             // Units that were removed next to the gap may be back.
             View view = View.before(own);
             Run last = runs.get(runs.size() - 1);
-            gap.release();
-            gap = sequence.positions().gapAnchor(
-                    behind ? RunTree.before(last, view) + last.lengthIn(view) : RunTree.before(runs.get(0), view), view,
-                    behind);
+            setGap(behind ? RunTree.before(last, view) + last.lengthIn(view) : RunTree.before(runs.get(0), view), view);
         } else if (own.edit instanceof SequenceEdit.Annotate annotate) {
             for (Run run : runs) {
                 Tag others = null;
@@ -186,8 +197,14 @@ public final class Tracked extends RunSet {
         for (int i = 0; i < places.length; i++) {
             positions[i] = places[i] == places[nearest] ? start : places[i];
         }
-        if (!behind && places.length > 0 && start < places[places.length - 1]) {
-            sequence.positions().forEach(start, places[places.length - 1], (run, from, to) -> {
+        if (places.length > 0) {
+            // Resubmitted units stand before the tombstones.
+            int first = Math.min(start, places[0]);
+            for (Run run; behind && first > 0 && (run = sequence.tree.find(first - 1, null)) != null
+                    && run.hasRemovedNeighbour();) {
+                first = RunTree.shownBefore(run);
+            }
+            sequence.positions().forEach(first, Math.max(start, places[places.length - 1]), (run, from, to) -> {
                 int position = RunTree.shownBefore(run);
                 for (int i = 0; run.hasRemovedNeighbour() && i < positions.length; i++) {
                     positions[i] = run.belongsBefore(runs.get(i)) ? Math.max(positions[i], position + run.length)
@@ -226,17 +243,16 @@ public final class Tracked extends RunSet {
                 tag.set().add(copy);
             }
         }
-        for (Anchor anchor : tombstone.takeAnchors()) {
-            anchor.attach(anchor.followsCopies ? copy : tombstone, anchor.offset);
+        // The anchors have followed a restore that has been undone since.
+        for (Run each = tombstone; each != null && each != copy; each = each.copy) {
+            Copies.passAnchors(each, copy);
         }
     }
 
     /** Ends the tracking. */
     public void release() {
         stamp = null;
-        if (gap != null) {
-            gap.release();
-        }
+        releaseGap();
         sequence.compaction.expire(this);
         sequence.compaction.run();
     }

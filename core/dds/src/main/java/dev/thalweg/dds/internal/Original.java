@@ -1,4 +1,4 @@
-package dev.thalweg.dds.sequence.internal;
+package dev.thalweg.dds.internal;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
@@ -13,26 +13,35 @@ import org.jspecify.annotations.Nullable;
  *                  author has sent from the removal on
  * @param position  that of the first one just before the removal
  * @param exchanged -1, or the position of a delimiter of blocks that a restore has kept in the place of the original.
- *                  The inserted unit then stands for that delimiter. {@link #NO_COPY} if the insertion is new text that
- *                  was typed before the first of the removed units
+ *                  The inserted unit then stands for that delimiter. {@link #BEFORE} or {@link #BEHIND} if the
+ *                  insertion is no copy, and was made next to the removed unit
  */
 public record Original(int removal, int position, int exchanged) {
-    /** The member of an encoded insertion. */
-    public static final String MEMBER = "revives";
-    /** The member of one that is no copy. */
-    public static final String PRECEDES = "precedes";
-    static final int NO_COPY = -2;
+    /** The insertion was made before the unit. */
+    public static final int BEFORE = -2;
+    /** It was made behind the unit. */
+    public static final int BEHIND = -3;
+    /* The members of an encoded insertion for the values -1, BEFORE and BEHIND. */
+    private static final String[] MEMBERS = {"revives", "precedes", "follows"};
 
     /** Returns the name in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
     public static @Nullable Original read(JsonObject insertion) {
-        boolean copy = insertion.has(MEMBER);
-        return insertion.get(copy ? MEMBER : PRECEDES) instanceof JsonArray name && number(name, 1) >= 0
-                ? new Original(number(name, 0), number(name, 1), copy ? Math.max(-1, number(name, 2)) : NO_COPY) : null;
+        for (int i = 0; i < MEMBERS.length; i++) {
+            if (insertion.get(MEMBERS[i]) instanceof JsonArray name && number(name, 1) >= 0) {
+                return new Original(number(name, 0), number(name, 1), i > 0 ? -1 - i : Math.max(-1, number(name, 2)));
+            }
+        }
+        return null;
     }
 
     /** Returns the member that has a name. */
     public static String member(@Nullable Original name) {
-        return name != null && name.exchanged == NO_COPY ? PRECEDES : MEMBER;
+        return MEMBERS[name == null || name.isCopy() ? 0 : -1 - name.exchanged];
+    }
+
+    /** Returns whether the insertion brings the units back. */
+    public boolean isCopy() {
+        return exchanged >= -1;
     }
 
     private static int number(JsonArray name, int index) {
