@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
 /*
  * A run begins with the first such edit, and ends when none of the batches that were pending then is pending any more.
  * One state shows all its edits. That state is a StoredCopy, whose unsent edits are those of the run.
+ *
+ *   state       run  prepared  entered by
+ *   idle        -    -         end
+ *   prepared    -    set       rejecting, which copies the state before a withdrawal changes it
+ *   collecting  set  any       rejected, which begins the prepared run, and deleted, which begins a new one
+ *
+ * While collecting, `prepared` is set if a withdrawal may concern batches that the run does not show. It outlives the
+ * run in endIfDecided while such a batch is pending.
  */
 final class Returns {
     static final String DELETED = "Another user has deleted the place of this edit";
@@ -72,8 +80,7 @@ final class Returns {
     final DeletedWork deletions;
     private final Container container;
     private @Nullable Run run;
-    /* The state before the withdrawal that is in progress. It begins a run unless the present one shows all its edits. */
-    private @Nullable Run next;
+    private @Nullable Run prepared;
 
     Returns(Container container) {
         this.container = container;
@@ -85,20 +92,24 @@ final class Returns {
         return run != null && run.state == state;
     }
 
+    /* Returns whether the run shows the batches up to a number, and was begun by a rejection. */
+    private boolean collectsRejections(int number) {
+        return run != null && run.rejections && run.newest >= number;
+    }
+
     /** Called before rejected batches are withdrawn. */
     void rejecting() {
         int newest = container.submissions.latest();
-        if (keeper != null && (run == null || !run.rejections || run.newest < newest)
-                && (next == null || next.newest < newest)) {
-            next = new Run(keeper.capture(Map.of()), newest);
-            next.rejections = true;
+        if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
+            prepared = new Run(keeper.capture(Map.of()), newest);
+            prepared.rejections = true;
         }
     }
 
     /** Adds withdrawn edits, given the number of the newest of their batches. */
     void rejected(List<UnsentEdit> edits, int number) {
-        Run later = next;
-        if (later != null && !edits.isEmpty() && (run == null || !run.rejections || run.newest < number)) {
+        Run later = prepared;
+        if (later != null && !edits.isEmpty() && !collectsRejections(number)) {
             end();
             run = later;
         }
@@ -207,9 +218,10 @@ final class Returns {
                 if (run != null && (container.readOnly()
                         || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
                     // The rejections of this run may have taken away the place of a later edit.
-                    Run later = next != null && oldest != null && oldest.number <= next.newest ? next : null;
+                    Run later = prepared != null && oldest != null && oldest.number <= prepared.newest ? prepared
+                            : null;
                     end();
-                    next = later;
+                    prepared = later;
                 }
             });
         }
@@ -219,7 +231,7 @@ final class Returns {
     void end() {
         Run ended = run;
         run = null;
-        next = null;
+        prepared = null;
         if (ended == null || keeper == null) {
             return;
         }

@@ -42,11 +42,6 @@ import org.jspecify.annotations.Nullable;
  * sequences their messages, applies them to the replica, and submits them as one write. The next round begins when that
  * has completed. So all messages of a round share one disk sync, the sequencer and the replica are ahead of the log by at
  * most one round, and at the beginning of a round they equal the log. Only rounds touch them.
- *
- * A check can block its thread forever, so a second thread can take over a round. A timer on the loop asks Admission
- * whether a check is late. If it is, the loop reads `undecided` and starts another thread, which takes back the sequence
- * numbers of that batch, defers it, and writes the round. When the late check returns, Admission ends its thread with
- * GivenUp, before that has touched anything. Admission's monitor makes the first thread's writes visible to the loop.
  */
 final class Ordering {
     /** A refused batch. */
@@ -138,9 +133,6 @@ final class Ordering {
         }
     }
 
-    /** The batch that is being decided on, and how to take back its sequence numbers. */
-    private record Undecided(Round round, Sender sender, int clientSequenceNumber, Runnable undo) {}
-
     /* A round ends after about this many characters or steps, so that its first messages do not wait for long. */
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final int MAX_STEPS = 4096;
@@ -156,21 +148,18 @@ final class Ordering {
     private final Sequencer sequencer;
     private final DocumentReplica replica;
     private final Admission admission;
+    private final LateChecks lateChecks;
     private final DocumentLock lock;
     private final Map<String, Sender> senders = new HashMap<>();
     private int sinceCheckpoint;
     /* Null until this session has accepted one. */
     private @Nullable String latestSummary;
 
-    // Written by rounds, and read on the loop when a check is late.
-    private @Nullable Undecided undecided;
-
     // Used on the loop.
     private boolean starting;
     private boolean running;
     private boolean closed;
     private @Nullable Runnable whenClosed;
-    private @Nullable Subscription checkTimer;
     private @Nullable Subscription batchTimer;
 
     Ordering(SessionContext context, DocumentKey key, Loop loop, LoadedDocument document, Results results) {
@@ -182,6 +171,7 @@ final class Ordering {
         this.results = results;
         replica = new DocumentReplica(context, key);
         admission = new Admission(context, key, replica);
+        lateChecks = new LateChecks(context, loop, admission);
     }
 
     /** Adds a step. An exception in it ends the session. */
@@ -296,16 +286,12 @@ final class Ordering {
         Round round = new Round();
         context.replicas().threads().execute(() -> onThread(round, () -> work(round)));
         running = true;
-        watchChecks();
+        lateChecks.watch();
     }
 
     private void finished(Round round, @Nullable StoreException failure, @Nullable Throwable crash) {
         running = false;
-        if (checkTimer != null) {
-            // It would wake the loop for nothing.
-            checkTimer.cancel();
-            checkTimer = null;
-        }
+        lateChecks.stop();
         if (whenClosed != null) {
             close(whenClosed);
         } else if (crash != null) {
@@ -320,26 +306,6 @@ final class Ordering {
             }
             results.written(round, failure);
         }
-    }
-
-    private void watchChecks() {
-        if (checkTimer != null) {
-            return;
-        }
-        checkTimer = loop.after(Math.max(1, context.replicas().limits().getInt(Limit.CHECK_TIME) / 4), () -> {
-            checkTimer = null;
-            Admission.Late call = admission.giveUp();
-            Undecided batch = call == null ? null : undecided;
-            if (call != null && batch != null) {
-                context.replicas().threads().execute(() -> onThread(batch.round(), () -> {
-                    batch.undo().run();
-                    refuse(batch.round(), batch.sender(), admission.givenUp(call), batch.clientSequenceNumber());
-                }));
-            }
-            if (running) {
-                watchChecks();
-            }
-        });
     }
 
     private void watchIncomplete() {
@@ -382,7 +348,7 @@ final class Ordering {
 
     private void write(Round round) {
         OpBatch batch = round.batch;
-        undecided = null;
+        lateChecks.decided();
         replica.end(batch.ref() != null);
         if (!round.writes()) {
             loop.execute(() -> finished(round, null, null));
@@ -465,7 +431,10 @@ final class Ordering {
         }
         if (messages.size() > 1 || !messages.isEmpty() && messages.getFirst().type() != MessageType.NOOP) {
             int number = messages.getLast().clientSequenceNumber();
-            undecided = new Undecided(round, sender, number, undo);
+            lateChecks.deciding(late -> onThread(round, () -> {
+                undo.run();
+                refuse(round, sender, admission.givenUp(late), number);
+            }));
             Decision obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
             Decision decision = obstacle != null ? obstacle
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
