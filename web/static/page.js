@@ -21,7 +21,7 @@ mount(document.querySelector("[data-mount]"), {
   console.error(error);
 });
 
-// The tabs "Document", "Rule" and "History" are a program of their own, editors/src/tabs, which is loaded for the first one.
+// The tabs "Document", "Form", "Rule" and "History" are a program of their own, editors/src/tabs, loaded for the first one.
 const tabs = document.querySelector("[data-tabs]");
 let program;
 let tab;

@@ -1,7 +1,8 @@
-// The tabs "Document", "Rule" and "History" of the front page, which page.js loads on demand. They use the npm package as
-// an application does.
+// The tabs "Document", "Form", "Rule" and "History" of the front page, which page.js loads on demand. They use the npm
+// package as an application does.
 import { findService, type Service } from "./clients.js";
 import { element, messageOf } from "./dom.js";
+import { openForm } from "./form.js";
 import type { Tab } from "./frame.js";
 import { openReport } from "./report.js";
 import { openOrder } from "./rule.js";
@@ -9,7 +10,7 @@ import { openOrder } from "./rule.js";
 type Opener = (service: Service, latency: HTMLInputElement) => Promise<Tab>;
 
 /** The history is that of the document, so these two tabs are one element. */
-const OPENERS: Record<string, Opener> = { document: openReport, history: openReport, rule: openOrder };
+const OPENERS: Record<string, Opener> = { document: openReport, history: openReport, form: openForm, rule: openOrder };
 
 const opened = new Map<Opener, Promise<Tab>>();
 let wanted = "";

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The tabs "Document", "Rule" and "History" of the demo page. */
 @Tag("interop")
 class DemoTabsIT {
+    private static final int LAPTOP_WIDTH = 1366;
+    private static final int LAPTOP_HEIGHT = 768;
     private static final int PHONE_WIDTH = 390;
     private static final int PHONE_HEIGHT = 844;
 
@@ -143,10 +145,43 @@ class DemoTabsIT {
     }
 
     @Test
+    void theFormSavesValidValuesAndMergesItsNotes() {
+        use(browser.visit(browser.server().address("/?latency=0&tab=form"),
+                new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT)));
+        converges();
+        a.locator("[name=article]").click();
+        page.keyboard().press("End");
+        page.keyboard().type(" <b>");
+        assertThat(a.locator("[data-saved]")).hasText("Not saved yet");
+        assertThat(b.locator("[name=article]")).hasAttribute("data-thalweg-editor", "A");
+        page.keyboard().press("Tab");
+        assertThat(b.locator("[name=article]")).hasValue("Pumps <b>");
+        page.keyboard().type("0");
+        page.keyboard().press("Enter");
+        assertThat(a.locator(".thalweg-error:not(:empty)")).isVisible();
+        screenshot("form-laptop");
+        Axe.findsNothingSerious(page, "form");
+        page.keyboard().press("Escape");
+        control(b, "link").click();
+        control(tab, "race").click();
+        assertThat(b.locator("[data-saved]")).hasText("Not saved yet");
+        control(b, "link").click();
+        converges();
+        page.reload();
+        for (Locator client : List.of(a, b)) {
+            assertThat(client.locator("[name=notes]")).hasValue("Call first. Deliver to the weir. Bring hoses.");
+            assertThat(client.locator("[name=count]")).hasValue("3");
+            assertThat(client.locator("[name=urgent]")).isChecked();
+            assertThat(client.locator("[data-saved]")).hasText("Saved");
+        }
+    }
+
+    @Test
     void theRuleRejectsEditsOfAThatBNeverSees() throws IOException {
         use(browser.visit(browser.server().address("/?latency=0&tab=rule"),
-                new NewContextOptions().setViewportSize(1280, 800).setColorScheme(ColorScheme.DARK)));
+                new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT).setColorScheme(ColorScheme.DARK)));
         converges();
+        Assertions.assertThat(tab.locator("pre").evaluate("code => code.scrollWidth - code.clientWidth")).isEqualTo(0);
         control(a, "increment").click();
         assertThat(value(b, "sandbags")).hasText("500");
         control(a, "increment").click();
@@ -186,12 +221,12 @@ class DemoTabsIT {
         BoundingBox box = first.client("b").root().boundingBox();
         Assertions.assertThat(box.y + box.height).as("B on the first screen").isLessThanOrEqualTo(PHONE_HEIGHT);
         screenshot("first-phone");
-        for (String name : List.of("document", "history", "rule")) {
+        for (String name : List.of("document", "history", "form", "rule")) {
             select(name);
             if (name.equals("document")) {
                 b.locator("[data-review]").waitFor();
             }
-            if (!name.equals("history")) {
+            if (name.equals("document") || name.equals("rule")) {
                 control(tab, "race").tap();
                 assertThat(a).containsText(name.equals("rule") ? "Only B" : "Bring ropes.");
                 converges();

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class PickerView {
     private static final int MOST_CELLS = 7;
     private static final int CELLS_BESIDE_LIST = 6;
+    private static final int CELLS_BESIDE_TABS = 3;
     /** The id, the title and the subtitle of each tab. */
     private static final String[][] TABS = {{"document", "Document", "rich text, board"},
-        {"rule", "Rule", "in the Java service"}, {"history", "History", "with restore"}};
+        {"form", "Form", "plain HTML"}, {"rule", "Rule", "in the Java service"}, {"history", "History", "with restore"}};
 
     private final DemoModel model;
     private final List<El> picks = new ArrayList<>();
@@ -40,7 +41,7 @@ final class PickerView {
                 close();
             }));
         }
-        cells = panels.size() > MOST_CELLS ? CELLS_BESIDE_LIST - tabs.size() : panels.size();
+        cells = panels.size() <= MOST_CELLS ? panels.size() : tabs.isEmpty() ? CELLS_BESIDE_LIST : CELLS_BESIDE_TABS;
         for (int i = 0; i < panels.size(); i++) {
             Panel<?> panel = panels.get(i);
             El pick = button(panel.title(), panel.structure()).attr("data-pick", panel.id());
