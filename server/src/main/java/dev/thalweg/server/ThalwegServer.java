@@ -25,6 +25,7 @@ import dev.thalweg.server.embedded.EmbeddedDocuments;
 import dev.thalweg.server.http.Listener;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.connection.ForwardedChannel;
+import dev.thalweg.server.http.internal.rest.AuditLog;
 import dev.thalweg.server.http.internal.rest.Erasures;
 import dev.thalweg.server.http.internal.rest.History;
 import dev.thalweg.server.http.internal.rest.Management;
@@ -315,6 +316,7 @@ public final class ThalwegServer implements AutoCloseable {
     private void revoke(Revocation.Target target) throws ServerException {
         try {
             authority.revoke(target);
+            AuditLog.revoked(target);
         } catch (IOException e) {
             throw new ServerException("cannot revoke the tokens of " + target.user() + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {

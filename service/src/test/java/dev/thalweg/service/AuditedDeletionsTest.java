@@ -16,12 +16,17 @@ import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.service.operations.Logs;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,8 +81,35 @@ class AuditedDeletionsTest {
             case "lock" -> get(backend.lock(entry.string("document")));
             case "unlock" -> get(backend.unlock(entry.string("document")));
             case "delete" -> get(backend.delete(entry.string("document")));
+            case "revoke" -> assertThat(entry.string("user")).isEqualTo("cem");
             default -> throw new AssertionError(entry);
         }
+    }
+
+    @Test
+    void anErasureWithAnUnknownMemberErasesNothing() throws Exception {
+        try (EmbeddedService service = start("live"); HttpClient http = HttpClient.newHttpClient()) {
+            int leaked = leak(service.client("cem"), "guide");
+            String token = new TokenIssuer("acme", KEY).sign("guide", JsonObject.of("id", JsonValue.of("backend")),
+                    List.of(Scopes.READ, Scopes.WRITE, Scopes.MANAGE));
+            HttpResponse<String> response = http.send(
+                    HttpRequest.newBuilder(URI.create(service.address() + "/deltas/acme/guide/history/erase"))
+                            .header("Authorization", "Bearer " + token)
+                            .POST(HttpRequest.BodyPublishers.ofString("{\"oldest\":2}")).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("sequenceNumber", "oldest");
+            assertThat(get(service.client("cem").history("guide")).oldest()).isLessThan(leaked);
+        }
+    }
+
+    @Test
+    void theOptionCanStandBeforeACommand() throws Exception {
+        try (EmbeddedService service = start("live")) {
+            leak(service.client("cem"), "guide");
+        }
+        ends(0, "--audit-log", folder.resolve("audit.log"), "backup", folder.resolve("live"), folder.resolve("backup"));
+        assertThat(folder.resolve("audit.log")).content().contains("\"message\":\"backup\"");
     }
 
     @ParameterizedTest
@@ -100,6 +132,7 @@ class AuditedDeletionsTest {
             get(backend.delete(STRANGE));
             assertThat(backend.delete("missing")).failsWithin(Duration.ofMinutes(1));
             get(backend.history("guide"));
+            service.revoke("cem");
         }
 
         List<JsonObject> entries = new ArrayList<>();
@@ -107,8 +140,8 @@ class AuditedDeletionsTest {
             entries.add((JsonObject) JsonValue.parse(line));
         }
         assertThat(entries).extracting(entry -> entry.string("message")).containsExactly("erase", "replace user",
-                "lock", "unlock", "delete");
-        assertThat(entries).allMatch(entry -> JsonValue.of("backend").equals(entry.get("actor"))
+                "lock", "unlock", "delete", "revoke");
+        assertThat(entries.subList(0, 5)).allMatch(entry -> JsonValue.of("backend").equals(entry.get("actor"))
                 && JsonValue.of("acme").equals(entry.get("tenant")));
         try (EmbeddedService service = start("restored"); ThalwegClient backend = backend(service, remote)) {
             assertThat(get(backend.history("guide")).oldest()).isLessThan(leaked);

@@ -19,14 +19,17 @@ final class DiskHealth {
             + " MiB are free";
 
     private final Path directory;
+    private final WriteHealth.Probe database;
     private final WriteHealth writes = new WriteHealth("The service's disk", WriteHealth.PATIENCE_MILLIS, this::probe);
     private volatile long checked = System.nanoTime() - CHECK_NANOS;
     private volatile boolean full;
     /* Whether writes succeed although the file system reports 0 free bytes, because it does not know the number. */
     private volatile boolean unknown;
 
-    DiskHealth(Path directory) {
+    /** @param database tests the database on a disk that accepts data */
+    DiskHealth(Path directory, WriteHealth.Probe database) {
         this.directory = directory;
+        this.database = database;
     }
 
     WriteHealth writes() {
@@ -64,6 +67,6 @@ final class DiskHealth {
             return new WriteHealth.Problem(noSpace ? FULL : "The service's disk cannot be written", e.toString());
         }
         unknown = directory.toFile().getUsableSpace() == 0;
-        return null;
+        return database.run();
     }
 }

@@ -56,7 +56,10 @@ public final class SqliteStore
     private SqliteStore(Path directory, @Nullable FolderLock lock, @Nullable WriterConnection writer,
             SqliteReaders readers, UncommittedMessages uncommitted) {
         this.directory = directory.toFile();
-        disk = new DiskHealth(directory);
+        disk = new DiskHealth(directory, () -> writer == null ? null : writer.probe());
+        if (writer != null) {
+            writer.onFailure(disk.writes()::doubt);
+        }
         this.lock = lock;
         this.writer = writer;
         this.readers = readers;
@@ -188,9 +191,6 @@ public final class SqliteStore
         WriteHealth.Write write = disk.writes().begin();
         try (write) {
             writing.write(group);
-        } catch (StoreException e) {
-            disk.writes().doubt();
-            throw e;
         }
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.server.storage;
 
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.internal.SqlFeeds;
+import dev.thalweg.server.storage.internal.WriteHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ final class WriterConnection {
     private volatile boolean committed;
     /* Whether the logs may have copies of a deleted document. */
     private volatile boolean leftovers;
+    private Runnable failed = () -> {};
 
     /**
      * Opens the first connection, and one for checkpoints, and commits what is in the log.
@@ -76,6 +78,25 @@ final class WriterConnection {
                 () -> SqliteSchema.openForCheckpoints(file), AppendLog.open(log));
         connection.leftovers = crashed;
         return connection;
+    }
+
+    /** Sets what is called after each failed change. */
+    synchronized void onFailure(Runnable listener) {
+        failed = listener;
+    }
+
+    /** Returns why the database cannot be written, for example because another program has locked it, or null. */
+    WriteHealth.@Nullable Problem probe() {
+        try {
+            var unused = execute(connection -> {
+                try (Statement statement = connection.createStatement()) {
+                    return statement.executeUpdate("DELETE FROM document WHERE 0");
+                }
+            });
+            return null;
+        } catch (StoreException e) {
+            return new WriteHealth.Problem("The service's database cannot be written", String.valueOf(e.getMessage()));
+        }
     }
 
     /** A change with the current writer. */
@@ -262,6 +283,7 @@ final class WriterConnection {
             }
             return change.make(current);
         } catch (StoreException e) {
+            failed.run();
             complete = !uncommitted;
             current.rollBack(e);
             if (!current.usable()) {
@@ -326,6 +348,7 @@ final class WriterConnection {
             try {
                 current = new SqliteWriter(opener.open());
             } catch (SQLException e) {
+                failed.run();
                 throw new StoreException("cannot write: " + e.getMessage(), e);
             }
             writer = current;

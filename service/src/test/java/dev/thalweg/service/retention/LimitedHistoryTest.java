@@ -16,7 +16,10 @@ import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.http.internal.rest.HistoryLimits;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ProtocolState;
 import java.util.List;
@@ -66,6 +69,25 @@ class LimitedHistoryTest {
             asGuests(plan, beforeCreation, member -> {
                 assertThat(get(member.namedVersions("plan"))).containsExactly(later, internal);
                 assertHas(member.openAt("plan", internal.sequenceNumber(), MAP), "Purchase price");
+            });
+        }
+    }
+
+    @Test
+    void aRepairThatLeavesOutTheSummaryOfTheInvitationShowsNothingEarlier() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            plan.save("Purchase price");
+            plan.write("Offer");
+            Version damaged = Version.latest(plan.store, PLAN);
+            long invited = invite();
+            GitCommit repair = new GitCommit(damaged.commit().tree(), damaged.commit().parents(), "Thalweg",
+                    "thalweg@localhost", invited + 1, HistoryLimits.REPAIR + damaged.sequenceNumber() + "\n");
+            plan.store.write(List.of(new StoreWrite.Put(PLAN, List.of(repair)),
+                    new StoreWrite.Append(PLAN, List.of(), null, repair.id())));
+
+            asGuests(plan, invited, guest -> {
+                assertThat(get(guest.history("plan")).oldest()).isEqualTo(damaged.sequenceNumber());
+                assertThat(get(guest.namedVersions("plan"))).isEmpty();
             });
         }
     }

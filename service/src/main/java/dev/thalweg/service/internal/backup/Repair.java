@@ -1,6 +1,7 @@
 package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.http.internal.rest.HistoryLimits;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.ManagedStore;
@@ -140,7 +141,7 @@ public final class Repair {
         try {
             commit = new GitCommit(new SummaryStore(objects).write(replay.summarize(), parent), List.of(parent),
                     "Thalweg", "thalweg@localhost", Math.floor(System.currentTimeMillis() / 1000.0),
-                    "Repair @" + replay.end() + "\n");
+                    HistoryLimits.REPAIR + replay.end() + "\n");
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + parent + " of " + document, e);
         }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -37,6 +38,7 @@ abstract class AdminCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         try {
+            inheritOptions();
             audit.configure(Logs.Format.TEXT);
             return run();
         } catch (IllegalArgumentException e) {
@@ -45,6 +47,20 @@ abstract class AdminCommand implements Callable<Integer> {
         } catch (StoreException | ProtocolException | IOException | SQLException e) {
             System.err.println(describe(e));
             return 1;
+        }
+    }
+
+    /* Options that the service has too can stand before the name of the command. */
+    private void inheritOptions() {
+        if (spec == null || spec.parent() == null) {
+            return;
+        }
+        for (OptionSpec given : spec.parent().commandLine().getParseResult().matchedOptions()) {
+            OptionSpec own = spec.findOption(given.longestName());
+            if (own != null && own.type().equals(given.type())
+                    && !spec.commandLine().getParseResult().hasMatchedOption(own)) {
+                own.setValue(given.getValue());
+            }
         }
     }
 

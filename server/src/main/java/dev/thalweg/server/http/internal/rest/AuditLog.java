@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import java.util.List;
@@ -66,6 +67,12 @@ public final class AuditLog {
     static JsonObject perform(HistoryRequest kind, DocumentKey key, JsonObject user, JsonObject arguments,
             Request request) throws Refusal, ProtocolException, StoreException {
         return perform(action(kind), key, user, arguments, request);
+    }
+
+    /** Records that the application has revoked tokens. */
+    public static void revoked(Revocation.Target target) {
+        write("revoke", JsonObject.builder().put("actor", "application").put("tenant", target.tenant())
+                .put("user", target.user()).put("document", target.document()));
     }
 
     private static JsonObject perform(@Nullable String action, DocumentKey key, JsonObject user, JsonObject arguments,

@@ -103,7 +103,7 @@ public final class History {
                 }
 
                 case ERASE ->
-                        erasures.erase(key, pointOrLatest(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
+                        erasures.erase(key, erasedPoint(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
                 case RESTORE -> restores.answer(caller,
                         loading(key, source, load -> replay(key, source).restore(arguments)));
             };
@@ -116,6 +116,16 @@ public final class History {
         TextChanges.Writer writer = ServiceLoader.load(TextChanges.Writer.class, History.class.getClassLoader())
                 .findFirst().orElseThrow(() -> new Refusal(501, "This service lacks the library thalweg-richtext"));
         return JsonObject.of("html", JsonValue.of(writer.toHtml(changes)));
+    }
+
+    /* A misspelt member must not erase the whole history. */
+    private static int erasedPoint(StoredHistory source, JsonObject arguments)
+            throws ProtocolException, HistoryException {
+        if (!arguments.has("sequenceNumber") && arguments.size() > 0) {
+            throw new ProtocolException(
+                    "The body must be empty or have sequenceNumber, but has " + arguments.name(0));
+        }
+        return pointOrLatest(source, arguments);
     }
 
     private static int pointOrLatest(StoredHistory source, JsonObject arguments)

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * after it. If that has been deleted, it is the oldest one that is left. Other tokens cost nothing. Thread-safe; blocks.
  */
 public final class HistoryLimits {
+    /** Begins the message of a summary that replaces damaged ones. Its parent is the last one before them. */
+    public static final String REPAIR = "Repair @";
+
     /* Ids of all documents together; about 30 MB. */
     private static final int MAX_CACHED = 200_000;
     /* After this time, no node still adds a summary with an earlier time. */
@@ -152,8 +155,9 @@ public final class HistoryLimits {
         }
         while (summary.commit().seconds() > limit.since()) {
             Version previous = summary.previous(store, key);
-            if (previous == null) {
-                // Unless the document is newer than the limit, the summary of that time has been deleted.
+            if (previous == null
+                    || previous.commit().seconds() <= limit.since() && summary.commit().message().startsWith(REPAIR)) {
+                // Unless the document is newer than the limit, the summary of that time is deleted or may be left out.
                 return Math.floor(limit.created() / 1000) > limit.since() ? 0 : summary.sequenceNumber();
             }
             summary = previous;
