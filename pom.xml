@@ -119,7 +119,7 @@
     <skipTests>false</skipTests>
     <!-- Options of every test JVM. Most code runs for seconds only: without C2 and parallel garbage collection, tests need
          half of the processor time. -->
-    <thalweg.test.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</thalweg.test.jvm>
+    <thalweg.test.jvm>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</thalweg.test.jvm>
     <!-- How many test JVMs a module has at a time: two where tests only compute, more where they wait. -->
     <thalweg.test.forks>1</thalweg.test.forks>
     <!-- JUnit tags. The profile interop runs the tests that take long, and "./dev interop" with its option for deep tests

@@ -174,6 +174,30 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>licences</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="${java.home}/bin/java" dir="${maven.multiModuleProjectDirectory}/tools/lint" failonerror="true">
+                  <arg value="src/main/java/dev/thalweg/lint/Licences.java"/>
+                  <arg pathref="maven.runtime.classpath"/>
+                  <arg value="${settings.localRepository}"/>
+                  <arg value="licences"/>
+                  <arg value="${project.build.directory}/THIRD-PARTY.txt"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -194,6 +218,12 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>**/module-info.class</exclude>
+                    <!-- THIRD-PARTY.txt has these. -->
+                    <exclude>%regex[(META-INF/)?[^/]*(LICENSE|NOTICE)[^/]*]</exclude>
+                    <!-- Several libraries have each of these. -->
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>META-INF/maven/io.netty/netty-transport-native-epoll/**</exclude>
+                    <exclude>META-INF/maven/com.github.stephenc.jcip/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -211,8 +241,14 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>reference.conf</resource>
                 </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY.txt</resource>
+                  <file>${project.build.directory}/THIRD-PARTY.txt</file>
+                </transformer>
               </transformers>
             </configuration>
           </execution>

@@ -145,7 +145,7 @@ class DemoTabsIT {
     }
 
     @Test
-    void theFormSavesValidValuesAndMergesItsNotes() {
+    void theFormSavesValidValuesAndMergesItsNotes() throws IOException {
         use(browser.visit(browser.server().address("/?latency=0&tab=form"),
                 new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT)));
         converges();
