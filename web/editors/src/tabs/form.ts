@@ -48,5 +48,6 @@ function form({ container }: Client<typeof SCHEMA>): Content {
 }
 
 function field(label: string, control: HTMLElement): HTMLElement {
-    return element("label", {}, element("span", {}, label), control);
+    // bindForm puts errors and the names of other users after the label.
+    return element("div", {}, element("label", {}, element("span", {}, label), control));
 }

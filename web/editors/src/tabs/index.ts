@@ -35,6 +35,10 @@ export async function show(place: HTMLElement, name: string, server: string, lat
         if (wanted === name) {
             place.replaceChildren(tab.element);
             tab.shown(name);
+            // On a phone, B is below A, and both fit only without the heading of the page.
+            if (matchMedia("(max-width: 34rem)").matches) {
+                document.querySelector("[data-rig] .picker")?.scrollIntoView({ behavior: "instant" });
+            }
         }
     } catch (error) {
         // Selecting the tab again retries.

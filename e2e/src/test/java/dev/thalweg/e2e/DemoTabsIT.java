@@ -7,6 +7,7 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -225,6 +226,9 @@ class DemoTabsIT {
             select(name);
             if (name.equals("document")) {
                 b.locator("[data-review]").waitFor();
+                for (Locator client : List.of(a, b)) {
+                    assertThat(client.locator(".tiptap")).isInViewport(new IsInViewportOptions().setRatio(1));
+                }
             }
             if (name.equals("document") || name.equals("rule")) {
                 control(tab, "race").tap();

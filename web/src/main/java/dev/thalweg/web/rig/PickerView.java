@@ -16,7 +16,7 @@ final class PickerView {
     private static final int CELLS_BESIDE_TABS = 3;
     /** The id, the title and the subtitle of each tab. */
     private static final String[][] TABS = {{"document", "Document", "rich text, board"},
-        {"form", "Form", "plain HTML"}, {"rule", "Rule", "in the Java service"}, {"history", "History", "with restore"}};
+        {"form", "Form", "plain HTML"}, {"rule", "Rule", "checked in Java"}, {"history", "History", "with restore"}};
 
     private final DemoModel model;
     private final List<El> picks = new ArrayList<>();
