@@ -4,12 +4,13 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setBlockType, splitBlock, toggleMark } from "@tiptap/pm/commands";
 import { Comments } from "thalweg/comments";
+import { commentHighlights, threadsAt } from "thalweg/comments/prosemirror";
 import { ThalwegClient } from "thalweg/full";
 import { readDocument } from "thalweg/prosemirror";
 import { Suggestions } from "thalweg/suggestions";
 import { checksumOf } from "./node_modules/thalweg/suggestions/checksum.js";
 import { bold, doc, h, p, schema } from "./documents.mjs";
-import { assertDocument } from "./replicas.mjs";
+import { assertDocument, Editor } from "./replicas.mjs";
 import { openSuggested, SCHEMA } from "./suggested.mjs";
 
 const MENU = doc("Soup of the day", "Plum tart");
@@ -93,4 +94,22 @@ test("the author is the user of the token", async (t) => {
         await container.synced();
         assert.deepEqual([suggestions.list().find((each) => each.id === id).author, suggestions.thread(id, comments).comments[0].author], [rex, rex]);
     }
+});
+
+test("carets and comments keep their places when very many suggestions are accepted", async (t) => {
+    const { editors: [ada, reviewer], settle } = await openSuggested(t, ["ada", "reviewer"], doc(...Array.from({ length: 600 }, (_, i) => `old line ${i + 1000}`)));
+    // A block has 15 characters with its marker and its line feed.
+    reviewer.suggestions.suggest(Array.from({ length: 600 }, () => [{ retain: 1 }, { delete: 3 }, { insert: "new" }, { retain: 11 }]).flat());
+    await settle();
+    const from = 550 * 18 + 13;
+    const page = new Editor({ text: ada.options.text, suggestions: ada.suggestions }, { plugins: [commentHighlights({ comments: ada.comments })] });
+    const thread = ada.comments.add({ from, to: from + 4 }, "Why?");
+    page.at("line 15|50");
+    await settle();
+    assert.deepEqual(threadsAt(page.state), [thread]);
+    ada.suggestions.acceptAll();
+    await settle();
+    const { $head } = page.state.selection;
+    assert.deepEqual([$head.parent.textContent, $head.parentOffset, threadsAt(page.state), ada.decorations()], ["new line 1550", 11, [thread], []]);
+    assert.deepEqual(threadsAt(page.at("l|ine 1550").state), []);
 });

@@ -4,6 +4,11 @@ import { Fragment, Slice, type Node } from "prosemirror-model";
 import { ReplaceStep, StepMap, type Transform } from "prosemirror-transform";
 import { commonUnits } from "../internal/diff.js";
 
+/* Tiptap's work for a step grows with the square of its ranges. */
+const MAX_RANGES = 500;
+
+type Gap = [i: number, iEnd: number, j: number, jEnd: number];
+
 /**
  * A replacement that maps positions as if it had replaced only what differs. Separate steps cannot do this: the schema
  * forbids most states between them, such as a list that has been opened but not closed.
@@ -97,8 +102,8 @@ class Correspondence {
     }
 
     /** Returns the ranges of both versions between their common tokens. */
-    gaps(): [i: number, iEnd: number, j: number, jEnd: number][] {
-        const gaps: ReturnType<Correspondence["gaps"]> = [];
+    gaps(): Gap[] {
+        const gaps: Gap[] = [];
         for (let i = 0, j = 0, end = 0; end <= this.#targets.length; end++) {
             const target = this.#targets[end] ?? this.#origins.length;
             if (target >= 0) {
@@ -129,6 +134,19 @@ class Correspondence {
     }
 }
 
+/** Joins the gaps that are nearest to each other if there are too many. The binding restores carets and highlights between them. */
+function limited(gaps: readonly Gap[]): readonly Gap[] {
+    if (gaps.length <= MAX_RANGES) {
+        return gaps;
+    }
+    const distance = (k: number) => (k === 0 ? Infinity : gaps[k]![0] - gaps[k - 1]![1]);
+    const firsts = [...gaps.keys()].sort((one, other) => distance(other) - distance(one)).slice(0, MAX_RANGES).sort((one, other) => one - other);
+    return firsts.map((k, n) => {
+        const [first, last] = [gaps[k]!, gaps[(firsts[n + 1] ?? gaps.length) - 1]!];
+        return [first[0], last[1], first[2], last[3]];
+    });
+}
+
 /**
  * Replaces the children of the document between two positions.
  *
@@ -146,7 +164,7 @@ export function replaceChildren(tr: Transform, from: number, to: number, childre
         return;
     }
     const common = new Correspondence(new Tokens(old), new Tokens(children), known);
-    const gaps = common.gaps();
+    const gaps = limited(common.gaps());
     const map = new StepMap(gaps.flatMap(([i, iEnd, j, jEnd]) => [from + i, iEnd - i, jEnd - j]));
     const nodes = common.reuse(children);
     // Plugins read the range and the slice of a step, so these leave out the equal ends.

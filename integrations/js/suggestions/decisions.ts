@@ -12,6 +12,20 @@ export interface Decision {
     readonly marks: readonly Mark[];
 }
 
+/* Each edit costs a call of the text, also one that leaves its characters alone. */
+function joined(edits: readonly Edit[]): Edit[] {
+    const result: Edit[] = [];
+    for (const edit of edits) {
+        const last = result.at(-1);
+        if (last && "retain" in last && !last.attributes && "retain" in edit && !edit.attributes) {
+            result[result.length - 1] = { retain: last.retain + edit.retain };
+        } else {
+            result.push(edit);
+        }
+    }
+    return result;
+}
+
 /**
  * Returns the decision on some suggestions of a text.
  *
@@ -42,5 +56,5 @@ export function decide(contents: readonly Edit[], ids: ReadonlySet<string>, acce
         const attributes = { ...restored, ...Object.fromEntries(marks.map(({ key }) => [key, null])), [DECIDED]: null };
         return { retain: length, ...(marks.length > 0 && { attributes }) };
     }));
-    return { steps, marks: spans.flatMap(({ marks }) => marks) };
+    return { steps: steps.map(joined), marks: spans.flatMap(({ marks }) => marks) };
 }
