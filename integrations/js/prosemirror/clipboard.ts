@@ -2,7 +2,7 @@
 // direct move within the text takes both along, with their tags.
 
 import type { Node, Slice } from "prosemirror-model";
-import type { Selection } from "prosemirror-state";
+import { TextSelection, type Selection } from "prosemirror-state";
 import { Transform } from "prosemirror-transform";
 import type { EditorProps, EditorView } from "prosemirror-view";
 import type { Suggester } from "../internal/suggested.js";
@@ -41,7 +41,10 @@ function withoutStruck(doc: Node, selection: Selection, { units, tagged }: Excer
             tr[isWholeBlock(first, last) && !cellOf(last) ? "deleteRange" : "delete"](first.position, Math.max(first.position, to));
         }
     }
-    return selection.map(tr.doc, tr.mapping).content();
+    // Mapping would empty a text selection whose end is no longer in a block.
+    const [from, to] = [tr.doc.resolve(tr.mapping.map(selection.from, -1)), tr.doc.resolve(tr.mapping.map(selection.to, -1))];
+    return (selection instanceof TextSelection && !(from.parent.inlineContent && to.parent.inlineContent)
+        ? TextSelection.between(from, to) : selection.map(tr.doc, tr.mapping)).content();
 }
 
 function contentOf(connection: Connection, selection: Selection): Content | undefined {

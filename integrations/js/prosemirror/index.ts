@@ -2,7 +2,7 @@
 
 import type { Node, Schema } from "prosemirror-model";
 import { Plugin, type Command, type EditorState, type Transaction } from "prosemirror-state";
-import { DecorationSet } from "prosemirror-view";
+import { DecorationSet, type EditorView } from "prosemirror-view";
 import { collaborativeText, initializeText, readOnlyCheck, type BindingOptions, type Text } from "../internal/binding.js";
 import { Policy, type ContentOptions } from "../internal/safe.js";
 import { suggesters } from "../internal/suggested.js";
@@ -82,7 +82,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
                         event.preventDefault();
                         command(view.state, view.dispatch);
                     }
-                    return command !== undefined;
+                    return command !== undefined || typeAcrossBlocks(view, event);
                 },
             },
         },
@@ -111,6 +111,24 @@ export function collaboration(options: CollaborationOptions): Plugin {
             };
         },
     });
+}
+
+/*
+ * If text that comes without a key, such as an emoji, joins blocks, the browser copies the pilcrows and the names at carets, and
+ * the editor would read them as text.
+ */
+function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
+    const { $from, $to } = view.state.selection;
+    const text = event.inputType === "insertText" && event.cancelable && !view.composing ? event.data : null;
+    if (!text || /[\r\n]/.test(text) || $from.sameParent($to) && $from.parent.inlineContent) {
+        return false;
+    }
+    event.preventDefault();
+    const typed = () => view.state.tr.insertText(text).scrollIntoView();
+    if (!view.someProp("handleTextInput", (handle) => handle(view, $from.pos, $to.pos, text, typed))) {
+        view.dispatch(typed());
+    }
+    return true;
 }
 
 /** Undoes this user's last step. What others have written stays. */

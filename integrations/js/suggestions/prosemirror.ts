@@ -41,9 +41,12 @@ const hull = (one: TextRange | undefined, from: number, to: number) => ({ from: 
 
 function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange | undefined {
     let range = earlier;
-    for (const map of tr.mapping.maps) {
+    for (const [i, map] of tr.mapping.maps.entries()) {
+        const [before, after] = [tr.docs[i]!, tr.docs[i + 1] ?? tr.doc];
         range &&= { from: map.map(range.from, -1), to: map.map(range.to, 1) };
-        map.forEach((_from, _to, from, to) => (range = hull(range, from, to)));
+        // A join changes the pilcrows at the end of the block.
+        map.forEach((start, end, from, to) =>
+            (range = hull(range, from, end > before.resolve(start).end() && after.resolve(to).parent.isTextblock ? after.resolve(to).after() : to)));
     }
     return range;
 }
@@ -118,7 +121,9 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
                     const highlights = key.getState(state)!;
                     const changed = unchecked(highlights);
                     const at = (offset: number) => toEditorPosition(state, Math.min(offset, runs.text.length))!;
-                    const range = edited ? hull(changed, at(edited.from), at(edited.to)) : changed;
+                    // The pilcrow for a marker depends on the character before it.
+                    const reach = edited && runs.within(edited.to, edited.to + 1)[0]?.span?.attributes?.$block !== undefined ? 1 : 0;
+                    const range = edited ? hull(changed, at(edited.from), at(edited.to + reach)) : changed;
                     edited = undefined;
                     if (changed) {
                         checked.add(changed);
