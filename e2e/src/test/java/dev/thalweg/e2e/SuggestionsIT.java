@@ -3,6 +3,7 @@ package dev.thalweg.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.TimeoutError;
 import dev.thalweg.dds.string.SharedString;
@@ -16,6 +17,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -53,9 +55,46 @@ class SuggestionsIT {
     final TestBrowser browser = new TestBrowser();
 
     @ParameterizedTest
-    @ValueSource(strings = {"suggestions", "suggestions-review", "suggestions-random"})
+    @ValueSource(strings = {
+        "suggestions", "suggestions-editing", "suggestions-review", "suggestions-random", "review-random"
+    })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
+    }
+
+    @Test
+    void randomSessionsWithRealKeys() throws IOException {
+        try (StaticServer pages = EditorPages.serve("review")) {
+            Page page = browser.visit(pages.address("/review.html"),
+                    new Browser.NewContextOptions().setViewportSize(800, 1200));
+            for (int seed = 1; seed <= Integer.getInteger("thalweg.review.seeds", 3); seed++) {
+                Object command = page.evaluate("seed => start(seed)", seed);
+                while (perform(page, (List<?>) command)) {
+                    command = page.evaluate("() => next()");
+                }
+            }
+        }
+    }
+
+    /* Returns whether the session goes on. */
+    private static boolean perform(Page page, List<?> command) {
+        String argument = (String) command.get(1);
+        switch ((String) command.get(0)) {
+            case "type" -> page.keyboard().type(argument);
+            case "press" -> page.keyboard().press(argument);
+            case "drag" -> {
+                double[] points = Arrays.stream(argument.split(" ")).mapToDouble(Double::parseDouble).toArray();
+                page.mouse().move(points[0], points[1]);
+                page.mouse().down();
+                page.mouse().move(points[2], points[3], new Mouse.MoveOptions().setSteps(4));
+                page.mouse().up();
+            }
+            case "done" -> {
+                return false;
+            }
+            default -> throw new AssertionError(argument);
+        }
+        return true;
     }
 
     @Test

@@ -1,0 +1,171 @@
+// Editing in Tiptap while suggestions are pending, in jsdom.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { input } from "./dom.mjs";
+import { getHTMLFromFragment } from "@tiptap/core";
+import { ThalwegClient } from "thalweg/full";
+import { readDocument } from "thalweg/prosemirror";
+import { checkShown, stateOf } from "./review-oracle.mjs";
+import { closeEditor, deliver, openEditor } from "./review-session.mjs";
+
+const MENU = "<p>Plum tart</p><p>Soup</p>";
+const PRICES = "<table><tr><td>Tea</td><td>4</td></tr><tr><td>Cake</td><td>7</td></tr></table><p>End</p>";
+
+function positionOf({ doc }, pattern) {
+    let found;
+    doc.descendants((node, position) => {
+        const index = node.isTextblock ? node.textContent.indexOf(pattern.replaceAll("|", "")) : -1;
+        found ??= index < 0 ? undefined : position + 1 + index + pattern.indexOf("|");
+    });
+    assert.ok(found, `the editor lacks ${pattern}`);
+    return found;
+}
+
+async function open(t, html, second = "reviewer") {
+    // Each selection begins an undo step.
+    let now = 0;
+    t.mock.method(Date, "now", () => now);
+    const service = ThalwegClient.inMemory();
+    const users = [await openEditor(service, "ada", html), await openEditor(service, second, html)];
+    t.after(() => {
+        users.forEach(closeEditor);
+        service.close();
+    });
+    users[1].suggestions.suggesting = true;
+    async function settle() {
+        await deliver(service, users);
+        for (const user of users) {
+            assert.deepEqual(user.rejected, []);
+            checkShown(user, stateOf(user.text, user.editor.schema));
+        }
+    }
+    for (const user of users) {
+        const { editor } = user;
+        Object.assign(user, {
+            /** Selects from the | in one pattern to that in another. */
+            async at(from, to = from) {
+                await settle();
+                now += 1000;
+                editor.commands.setTextSelection({ from: positionOf(editor.state, from), to: positionOf(editor.state, to) });
+            },
+            type: (text) => input.type(editor, text),
+            press: (key) => input.press(editor, key),
+        });
+    }
+    /* Asserts the export without suggestions, and that with all accepted. */
+    async function expect(...expected) {
+        await settle();
+        const { text, editor: { schema } } = users[0];
+        assert.deepEqual([false, true].map((accepted) => getHTMLFromFragment(readDocument(text, schema, { accepted }).content, schema)
+            .replace(/<colgroup>.*?<\/colgroup>|<\/?tbody>| (?:style|colspan|rowspan|target|rel|xmlns)="[^"]*"/g, "")
+            .replace(/<td><p>([^<]*)<\/p><\/td>/g, "<td>$1</td>")), expected);
+    }
+    return { ada: users[0], reviewer: users[1], expect };
+}
+
+async function withPear(t, second) {
+    const opened = await open(t, MENU, second);
+    await opened.reviewer.at("|Plum", "Plum|");
+    await opened.reviewer.type("Pear");
+    return opened;
+}
+
+for (const how of ["cut and paste", "dragging"]) {
+    test(`an editor's ${how} keeps a suggestion pending`, async (t) => {
+        const { ada, expect } = await withPear(t);
+        await ada.at("|Plum", "tart|");
+        if (how === "dragging") {
+            await input.drag(ada.editor, positionOf(ada.editor.state, "Soup|"));
+        } else {
+            await ada.press("Control+x");
+            await ada.at("Soup|");
+            await ada.press("Control+v");
+        }
+        await expect("<p></p><p>SoupPlum tart</p>", "<p></p><p>SoupPear tart</p>");
+        assert.deepEqual(ada.suggestions.list().map(({ author }) => author.id), ["reviewer"]);
+    });
+}
+
+test("a copy has one version", async (t) => {
+    const { ada, expect } = await withPear(t);
+    await ada.at("|Plum", "tart|");
+    await ada.press("Control+c");
+    await ada.at("Soup|");
+    await ada.press("Control+v");
+    await expect("<p>Plum tart</p><p>SoupPear tart</p>", "<p>Pear tart</p><p>SoupPear tart</p>");
+});
+
+test("a copy that ends in a struck block has the other words", async (t) => {
+    const { ada, reviewer } = await open(t, `<p>Menu</p>${PRICES}`);
+    await reviewer.at("|Tea");
+    reviewer.editor.commands.deleteRow();
+    await ada.at("|Menu", "Tea|");
+    await ada.press("Control+c");
+    await ada.at("End|");
+    await ada.press("Control+v");
+    assert.equal(ada.editor.state.doc.textContent, "MenuTea4Cake7EndMenu");
+});
+
+test("the undo of an accepted suggestion is a suggestion", async (t) => {
+    const { ada, reviewer: bob, expect } = await withPear(t, "bob");
+    await ada.at("|Soup");
+    ada.suggestions.acceptAll();
+    await bob.at("|Soup");
+    await bob.press("Control+z");
+    await expect("<p>Pear tart</p><p>Soup</p>", MENU);
+});
+
+test("input rules and autolink do not see struck text", async (t) => {
+    const { reviewer, expect } = await open(t, MENU);
+    await reviewer.at("|Plum", "Plum|");
+    await reviewer.type("example.org ");
+    await reviewer.at("|Soup", "Soup|");
+    await reviewer.type("## Stew");
+    await expect(MENU, '<p><a href="http://example.org">example.org</a>  tart</p><h2>Stew</h2><p></p>');
+});
+
+test("an editor's correction shares the fate of the suggestion", async (t) => {
+    const { ada, expect } = await withPear(t);
+    await ada.at("Pear|");
+    await ada.type("s");
+    await expect(MENU, "<p>Pears tart</p><p>Soup</p>");
+});
+
+test("a new column in a suggested row does not keep that row", async (t) => {
+    const { ada, reviewer, expect } = await open(t, PRICES);
+    await reviewer.at("|Cake");
+    reviewer.editor.commands.addRowAfter();
+    await ada.at("|4");
+    ada.editor.commands.addColumnAfter();
+    const rows = "<table><tr><td>Tea</td><td>4</td><td></td></tr><tr><td>Cake</td><td>7</td><td></td></tr>";
+    await expect(`${rows}</table><p>End</p>`, `${rows}<tr><td></td><td></td><td></td></tr></table><p>End</p>`);
+});
+
+test("Backspace passes struck empty blocks", async (t) => {
+    const { reviewer, expect } = await open(t, "<p>Tea</p><p></p><p></p><p>Soup</p>");
+    await reviewer.at("|Soup");
+    for (let i = 0; i < 4; i++) {
+        await reviewer.press("Backspace");
+    }
+    await expect("<p>Tea</p><p></p><p></p><p>Soup</p>", "<p>TeSoup</p>");
+});
+
+test("a suggested heading stays pending and highlighted when an editor splits and joins it", async (t) => {
+    const { ada, reviewer, expect } = await open(t, `${MENU}<p>End</p>`);
+    await reviewer.at("|Plum");
+    reviewer.editor.commands.toggleHeading({ level: 2 });
+    await ada.at("tart|", "S|oup");
+    await ada.type("-");
+    await expect("<p>Plum tart-oup</p><p>End</p>", "<h2>Plum tart-oup</h2><p>End</p>");
+    await ada.at("Plum| tart");
+    await ada.press("Enter");
+    await expect("<p>Plum</p><p> tart-oup</p><p>End</p>", "<h2>Plum</h2><h2> tart-oup</h2><p>End</p>");
+});
+
+test("the browser does not join blocks itself for text that comes without a key", async (t) => {
+    const { reviewer, expect } = await open(t, MENU);
+    await reviewer.at("Plum| tart", "S|oup");
+    const event = new window.InputEvent("beforeinput", { inputType: "insertText", data: "é", bubbles: true, cancelable: true });
+    assert.equal(reviewer.editor.view.dom.dispatchEvent(event), false);
+    await expect(MENU, "<p>Pluméoup</p>");
+});
