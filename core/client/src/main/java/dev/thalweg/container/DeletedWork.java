@@ -94,6 +94,17 @@ final class DeletedWork {
         return missing;
     }
 
+    /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */
+    boolean editsDetached(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation instanceof PendingOp.Edit edit && !container.initial.all().containsValue(edit.owner())
+                    && isDetached(edit.owner())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean lacksPlace(Channel channel, ChannelOperation operation) {
         DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
         return kernel != null && kernel.lacksPlace(operation)

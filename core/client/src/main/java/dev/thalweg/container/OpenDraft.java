@@ -5,6 +5,7 @@ import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
@@ -99,12 +100,26 @@ final class OpenDraft implements Mergeable {
             outcome.succeeded(this);
             return;
         }
-        document.deltas(point - 1, point + 1, Outcome.then(outcome, messages -> {
-            if (!messages.isEmpty() && messages.get(0).sequenceNumber() == point) {
-                container.history.processed(messages.get(0));
+        document.deltas(point - 1, point + 1, new Outcome<>() {
+            @Override
+            public void succeeded(List<SequencedMessage> messages) {
+                if (!messages.isEmpty() && messages.get(0).sequenceNumber() == point) {
+                    container.history.processed(messages.get(0));
+                }
+                outcome.succeeded(OpenDraft.this);
             }
-            outcome.succeeded(this);
-        }));
+
+            @Override
+            public void failed(Failure failure) {
+                if (failure.code() == Connection.GONE) {
+                    // An erasure or the retention has deleted it.
+                    succeeded(List.of());
+                } else {
+                    container.dispose();
+                    outcome.failed(failure);
+                }
+            }
+        });
     }
 
     /** Returns whether the document lacks an initial object that the client would add when it opens the document. */

@@ -284,7 +284,8 @@ final class Replacing implements PendingOp.Owner {
         if (!operation.repeatable(false)) {
             return "it has a result, which is unknown, or depends on the previous state";
         }
-        if (!operation.repeatable(sent)) {
+        // A restore that this client has missed may have reverted the same edit as an undo.
+        if (!operation.repeatable(sent || edit.undoes() > 0)) {
             return "the service may have stored it before";
         }
         if (restored && !operation.repeatableAfterRestore(container.sequenceNumber())) {

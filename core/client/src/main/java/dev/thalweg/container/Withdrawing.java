@@ -104,14 +104,14 @@ final class Withdrawing {
                 newest = Math.max(newest, batch.number);
             }
         }
-        if (reason != null) {
-            submissions.returns.rejected(edits, newest);
-        }
         channels.values().forEach(channel -> {
             if (channel.withdrawal != null) {
                 container.inbound.afterMessage(channel.withdrawal.finish());
             }
         });
+        if (reason != null) {
+            submissions.returns.rejected(edits, newestAffected(batches, newest));
+        }
         if (container.store != null) {
             container.store.withdrawn(alone == null ? null : alone.batchId);
         }
@@ -126,6 +126,32 @@ final class Withdrawing {
             container.inbound
                     .afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), batches.get(0).number));
         }
+    }
+
+    /*
+     * The returned state must also show the later batches that have lost their place, and those that have undone a
+     * removal, which may be that of withdrawn content.
+     */
+    private int newestAffected(List<PendingBatch> batches, int withdrawn) {
+        DeletedWork deletions = submissions.returns.deletions;
+        deletions.renew();
+        int newest = withdrawn;
+        for (PendingBatch batch : batches) {
+            if (batch.number > newest && (revives(batch) || deletions.editsDetached(batch))) {
+                newest = batch.number;
+            }
+        }
+        return newest;
+    }
+
+    /* A batch is empty if it has cancelled out with the removal. Quotes in the text of users are escaped. */
+    private static boolean revives(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation.text().contains("\"revives\":[")) {
+                return true;
+            }
+        }
+        return batch.operations.isEmpty();
     }
 
     private void note(PendingOp operation) {
