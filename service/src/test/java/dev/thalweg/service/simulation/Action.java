@@ -51,7 +51,7 @@ enum Action {
     SAVE_VERSION(Feature.VERSIONS, 1, (world, slot, random) -> world.backend.saveVersion(random)),
     OPEN_AT(Feature.VERSIONS, 1, (world, slot, random) -> world.backend.openAt(random)),
     ERASE(Feature.ERASURE, 1, (world, slot, random) -> world.backend.erase(random)),
-    WAIT_A_DAY(Feature.RETENTION, 1, (world, slot, random) -> world.expire(25 * Node.RETENTION, random)),
+    WAIT_A_DAY(Feature.RETENTION, 1, Incidents::waitADay),
     CLEAN(Feature.RETENTION, 1, (world, slot, random) -> world.backend.clean()),
     EVICT(Feature.REPLICAS, 2, Action::evict),
     SUMMARIZE(Feature.REPLICAS, 2, Action::summarize),
@@ -76,11 +76,13 @@ enum Action {
     REMOVE_MATRIX_COLUMN(Feature.MATRIX, 1, edit(Edits::removeMatrixColumn)),
     INCREMENT(Feature.COUNTERS, 4, edit(Edits::increment)),
     SLIP(Feature.UNDO, 2, (world, slot, random) -> Incidents.slip(world, world.tab(slot), random)),
-    COPY_STORE(Feature.TABS, 1, (world, slot, random) -> world.copyStore(slot)),
+    COPY_STORE(Feature.TABS, 1, Incidents::copyStore),
     LOCK_IN_ROUND(Feature.LOCKS, 1, Incidents::lockInRound),
     FAIL_AND_CRASH(Feature.FAILED_WRITES, 1, Incidents::failAndCrash),
     CRASH_AT_TAKEOVER(Feature.CRASHES, 1, Incidents::crashAtTakeover),
-    WAIT_MINUTES(Feature.RETENTION, 1, (world, slot, random) -> world.expire(Node.RETENTION * 2 / 5, random));
+    WAIT_MINUTES(Feature.RETENTION, 1, (world, slot, random) -> world.expire(Node.RETENTION * 2 / 5, random)),
+    UNDO_IN_RACE(Feature.UNDO, 1, Incidents::undoInRace),
+    MERGE_IN_RACE(Feature.DRAFTS, 1, (world, slot, random) -> world.drafts.mergeInRace(slot, random));
     // @formatter:on
 
     @FunctionalInterface

@@ -16,6 +16,7 @@ import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.rest.RestoreRequests;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.service.retention.Cleaning;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
@@ -87,6 +88,12 @@ final class Backend {
             return false;
         }
         oracle.lockExcept = except;
+        try {
+            oracle.require(StoredLock.of(world.database.contents.header(Node.KEY)).locked(), Invariant.AS_INTENDED,
+                    () -> "a lock is confirmed, but not stored");
+        } catch (ProtocolException e) {
+            throw new Violation(e);
+        }
         oracle.operations.tailMap(number(result, "sequenceNumber") + 1).forEach((number, operation) -> {
             View before = oracle.at(number - 1);
             oracle.at(number).without(before).forEach(entry -> oracle.require(

@@ -12,6 +12,8 @@ final class Change {
     final View before;
     /** The last sequence number that its page had when it last had nothing pending. */
     final int seen;
+    /** Whether its page had pending edits. */
+    final boolean followsPending;
     /** The items that it concerns, and the places of those that are values. */
     final Set<String> touched = new HashSet<>();
     /** The same, with the items that contain these. */
@@ -45,6 +47,7 @@ final class Change {
         this.container = container;
         this.before = before;
         this.seen = seen;
+        followsPending = container.dirty();
         previousBatch = container.batchOrder().latest();
     }
 

@@ -64,6 +64,22 @@ final class Drafts {
         return true;
     }
 
+    /** Merges a new draft if the document is unchanged, while an edit of the tab is on its way to the service. */
+    boolean mergeInRace(int slot, Random random) {
+        Tab editor = world.tab(slot);
+        discard(slot);
+        world.scheduler.advance(200);
+        if (!edit(slot, random) || !current[slot].isEditable()) {
+            return false;
+        }
+        Open draft = current[slot];
+        editor.program.schedule(random.nextInt(4 * draft.tab.link.latency),
+                () -> Edits.make(world, editor, random, Edits::anything));
+        draft.tab.program.turn(() -> draft.merge(true));
+        world.scheduler.advance(100);
+        return true;
+    }
+
     boolean discard(int slot) {
         Open draft = current[slot];
         if (draft == null || !draft.isEditable()) {

@@ -133,6 +133,10 @@ final class Edits {
     String create(char kind, String place) {
         Oracle.Item item = world.oracle.create(forbidden && "wv".indexOf(kind) >= 0 ? 'x' : kind, user, place);
         created.add(item);
+        // A transaction can remove it again.
+        if ("kcbwrm".indexOf(kind) >= 0) {
+            change.parts.add(kind == 'r' || kind == 'm' ? Board.MATRIX : Board.TREE);
+        }
         return item.name;
     }
 

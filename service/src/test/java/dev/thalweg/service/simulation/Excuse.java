@@ -10,8 +10,10 @@ enum Excuse {
     OVERWRITTEN,
     /** A write to a map is stored again, because the operations that would show its first arrival are deleted. */
     WRITTEN_AGAIN,
-    /** The same with an insertion that was removed meanwhile. */
-    INSERTED_AGAIN,
+    /** The same with an insertion or a removal that was reverted meanwhile. */
+    EDITED_AGAIN,
+    /** For the same reason, an increment is returned to its author, but its undo is stored. */
+    UNDONE_ALONE,
     /** An erased history has a word that a later undo has put into the text of a removed card. */
     RETYPED;
 

@@ -13,6 +13,8 @@ import java.util.Set;
 final class Intents {
     /** Oldest first. They expire when the page has nothing left to send. */
     final List<Change> pending = new ArrayList<>();
+    /** The words and values in the page's rejected operations. */
+    final Set<String> rejected = new HashSet<>();
     /** The sequence numbers of the operations that the page has seen acknowledged. */
     final Set<Integer> acknowledged = new HashSet<>();
 
@@ -91,6 +93,7 @@ final class Intents {
         }
         Set<String> open = concurrent(pending.getFirst().seen);
         open.addAll(withdrawn);
+        open.addAll(oracle.order.swapped);
         oracle.requireSame(pending.getLast().after, oracle.at(point), open, Invariant.AS_INTENDED,
                 "the result of the edits of " + tab);
         if (withdrawn.isEmpty() && !tab.isDraft) {
@@ -119,7 +122,7 @@ final class Intents {
         Change known = pending.stream().filter(change -> change.hasBatch(tab.container, batch)).findFirst().orElse(null);
         Link.Refusal refusal = tab.link.refusals.get(edit.reason());
         List<Change> candidates = known == null ? sendable() : List.of(known);
-        oracle.rejected(tab.user, edit);
+        edit.edits().forEach(each -> rejected.addAll(Oracle.namesIn(each.operation().toJson())));
         // Uploads and repairs are no changes.
         boolean justified = refusal != null && (known == null && refusal.restricts()
                 || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));
@@ -139,6 +142,10 @@ final class Intents {
                     : change.context.stream().anyMatch(Oracle::isForbidden);
         } else if (reason.endsWith("removed for good")) {
             return change.context.stream().anyMatch(oracle.kept::mayBeCollected);
+        } else if (reason.contains(".hours cannot be")) {
+            // The service checks what was written to a removed card when that comes back.
+            return world.changes.stream()
+                    .anyMatch(other -> other.invalid && !Collections.disjoint(other.touched, change.context));
         }
         Set<String> concurrent = oracle.touched(change.seen, world.head(), (number, author) -> author.tab() != tab);
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
@@ -147,7 +154,7 @@ final class Intents {
             return change.decides && overtaken;
         }
         boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
-        return change.invalid && world.hasRules() || change.parts.stream().anyMatch(
+        return change.parts.stream().anyMatch(
                 part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
     }
 

@@ -99,7 +99,14 @@ final class Jobs implements AutoCloseable {
 
     /** Lets the projection catch up, and checks what it has written last. */
     void finish() {
+        // No later message makes up for an edit that the feed misses during this call.
+        meanwhile = calls == 0 ? null : () -> world.runningTabs().stream().limit(1).forEach(editor -> {
+            Edits.make(world, editor, new Random(0), Edits::setKey);
+            await(editor::isIdle);
+            SimulatedClient.poll(projection);
+        });
         SimulatedClient.poll(projection);
+        meanwhile = null;
         for (int i = 0; i < 100 && projection.backlog() != 0; i++) {
             world.scheduler.advance(1000);
             SimulatedClient.poll(projection);
@@ -116,6 +123,7 @@ final class Jobs implements AutoCloseable {
         if (cards.isEmpty()) {
             return false;
         }
+        int began = world.head();
         String card = cards.get(random.nextInt(cards.size()));
         if (world.aimed) {
             Tab editor = world.tab(slot);
@@ -123,7 +131,6 @@ final class Jobs implements AutoCloseable {
         }
         Oracle.Item title = oracle.create('v', tab.user, card + "/title");
         title.abandoned = true;
-        int began = world.head();
         tab.intents.pending.clear();
         MigrationProgress result = client.migrate(Migration.of(title.name,
                 DocumentType.of(Board.type(world.release).schema()), id -> true,

@@ -18,6 +18,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.Rejections;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -263,6 +264,7 @@ final class Link implements LocalFirstService, DocumentService {
         private final DeltaListener listener;
         private DeltaConnection remote;
         private boolean locked;
+        private List<String> lockExcept;
 
         Socket(ConnectionRequest request, DeltaListener listener) {
             this.listener = listener;
@@ -270,6 +272,7 @@ final class Link implements LocalFirstService, DocumentService {
             stream.up(() -> {
                 stream.node.expect(new Oracle.Author(user, stream.role, tab, restore, world.head()));
                 locked = world.backend.mayBeLocked;
+                lockExcept = world.oracle.lockExcept;
                 remote = stream.service().open(documentId()).connect(request, this);
                 stream.closeAtService = remote::close;
             });
@@ -302,6 +305,11 @@ final class Link implements LocalFirstService, DocumentService {
         public void connected(Connected connected) {
             locked |= world.backend.mayBeLocked;
             restricted |= locked || stream.role != Role.EDITOR;
+            if (lockExcept != null && lockExcept == world.oracle.lockExcept) {
+                lockExcept.forEach(part -> world.oracle.require(
+                        !stream.role.mayEdit(part) || WriteScopes.allow(connected.claims().scopes(), part),
+                        Invariant.PERMITTED_IS_ACCEPTED, () -> "a lock does not exempt " + part));
+            }
             stream.down(() -> listener.connected(connected));
         }
 

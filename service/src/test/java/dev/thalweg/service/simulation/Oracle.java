@@ -8,7 +8,6 @@ import static dev.thalweg.service.simulation.Invariant.NOTHING_STRAYS;
 import static dev.thalweg.service.simulation.Invariant.NOTHING_VANISHES;
 import static dev.thalweg.service.simulation.Invariant.UNDO_IS_WHOLE;
 
-import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.dds.Handle;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,6 +74,10 @@ final class Oracle {
         long shownAt;
         /** Whether an undo, a redo or a restore has brought it back. */
         boolean copied;
+        /** The last sequence number that the page or restore had which last inserted it. */
+        int insertedAfter;
+        /** The last restore that may have replaced it with a copy because the log was deleted, or 0. */
+        int replacedAt;
         boolean collectable;
         /** The text of a card. */
         Handle text;
@@ -89,6 +92,7 @@ final class Oracle {
 
     final SuggestionOracle suggestions = new SuggestionOracle(this);
     final Kept kept = new Kept(this);
+    final Order order = new Order();
     final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
     final TreeMap<Integer, Operation> operations = new TreeMap<>();
     /** The parts that can be edited although the document is locked, or null if it is not locked for certain. */
@@ -100,10 +104,8 @@ final class Oracle {
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final Map<String, Author> authors = new HashMap<>();
     private final TreeMap<Integer, View> points = new TreeMap<>();
-    private final Order order = new Order();
     /* By key, the undo that has overwritten a value which its user had not seen. */
     private final Map<String, Change> overwritten = new HashMap<>();
-    private boolean restoredWithoutLog;
     private int increments;
     private Violation violation;
 
@@ -206,7 +208,7 @@ final class Oracle {
         points.put(0, first);
         first.names().forEach(name -> items.get(name).arrived = true);
         first.texts.forEach((card, text) -> items.get(card).text = text);
-        order.see(first, first.names(), (one, other) -> {});
+        order.see(first, first.names(), null);
     }
 
     /** Notes what a user has done. */
@@ -216,6 +218,7 @@ final class Oracle {
             if (item != null) {
                 boolean added = change.adds.contains(name);
                 item.copied |= change.reverts && added;
+                item.insertedAfter = added ? change.container.sequenceNumber() : item.insertedAfter;
                 if (item.owner == change.tab.user) {
                     item.dropped = !change.after.has(name) || item.dropped && !added;
                 }
@@ -223,11 +226,11 @@ final class Oracle {
         }
         for (String name : change.adds) {
             require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
-                    || !change.tab.user.rejected.contains(name), UNDO_IS_WHOLE,
+                    || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated(), UNDO_IS_WHOLE,
                     () -> "an undo has written the rejected " + name);
         }
         if (!change.reverts) {
-            order.see(change.after, change.adds, (one, other) -> {});
+            order.see(change.after, change.adds, null);
         }
     }
 
@@ -242,7 +245,10 @@ final class Oracle {
         Set<String> intended = new HashSet<>();
         changes.forEach(change -> intended.addAll(change.touched));
         if (restore != null) {
-            restoredWithoutLog |= kept.mayLack(restore.point);
+            if (kept.mayLack(restore.point)) {
+                at(restore.point).names().stream().map(items::get).filter(Objects::nonNull)
+                        .forEach(item -> item.replacedAt = number);
+            }
             intended.addAll(at(restore.point).changesAndMoves(at(restore.seen)));
             intended.addAll(touched(restore.seen, number, (each, other) -> true));
         }
@@ -276,16 +282,19 @@ final class Oracle {
         }
         requireSame(before, after, intended, AS_INTENDED, "what an edit of " + author.user() + " has not touched");
         after.entries.forEach(this::checkPlace);
-        order.see(after, touched, (one, other) -> excuse(Excuse.MISPLACED, isCopy(one) || isCopy(other), NOTHING_STRAYS,
+        order.see(after, touched, (one, other) -> excuse(Excuse.MISPLACED,
+                missedCopy(one, other) || missedCopy(other, one), NOTHING_STRAYS,
                 () -> one + " was after " + other + ", and is before it now"));
         suggestions.sequenced(before, after, author);
         return author.user() + (restore == null ? "" : " (restore)") + " adds " + come + ", removes " + gone;
     }
 
-    /* Without the log, a restore replaces whole blocks and rows. */
-    private boolean isCopy(String name) {
-        Item item = items.get(name);
-        return item == null || item.copied || restoredWithoutLog;
+    /* Returns whether one item was inserted by somebody who had not yet received the present copy of another. */
+    private boolean missedCopy(String inserted, String copy) {
+        Item item = items.get(inserted);
+        Item other = items.get(copy);
+        return item != null && other != null
+                && item.insertedAfter < Math.max(other.copied ? other.arrivedAt : 0, other.replacedAt);
     }
 
     /** The checks of the items that one operation adds and removes. */
@@ -336,6 +345,9 @@ final class Oracle {
             } else if (any((change, name) -> change.moves.contains(name) && !after.has(name), lineage)) {
                 item.lostBy = any((change, name) -> change.moves.contains(name), List.of(item.name)) ? author.user()
                         : null;
+            } else if (hasMissed(item.arrivedAt) && item.copied
+                    && any((change, name) -> change.before.has(name) && !change.after.has(name), lineage)) {
+                excuse(Excuse.EDITED_AGAIN, true, NOTHING_VANISHES, message);
             } else {
                 // An undo puts a card back to its place, which may have been removed since.
                 require(any((change, name) -> change.reverts && change.touched.contains(name) && View.isCard(name)
@@ -356,14 +368,15 @@ final class Oracle {
                             after.lineage(entry))
                     && !any((change, place) -> change.reverts && change.writes.contains(place), List.of(entry.place()))) {
                 resent = true;
-                excuse(View.isKey(entry.place()) ? Excuse.WRITTEN_AGAIN : Excuse.INSERTED_AGAIN,
-                        kept.mayLack(item.arrivedAt - 1)
+                excuse(View.isKey(entry.place()) ? Excuse.WRITTEN_AGAIN : Excuse.EDITED_AGAIN,
+                        hasMissed(item.arrivedAt)
                                 && any((change, name) -> change.touched.contains(name), after.lineage(entry)),
                         NOTHING_DOUBLES, () -> "an edit of " + author.user() + " has brought back " + entry);
             }
             if (author.restore() == null && item.lastPoint >= 0 && entry.part().equals(Board.MATRIX)) {
                 checkCells(item);
             }
+            item.insertedAfter = author.restore() == null ? item.insertedAfter : author.restore().seen;
             item.copied |= item.arrived;
             item.arrived = true;
             item.arrivedAt = number;
@@ -373,8 +386,18 @@ final class Oracle {
 
         void checkDouble(String name) {
             Item item = items.get(name);
-            excuse(Excuse.DOUBLE, item != null && item.lastPoint >= 0 && (restoredWithoutLog || kept.mayLack(item.lastPoint)),
-                    NOTHING_DOUBLES, () -> "the document has twice " + name);
+            Supplier<String> message = () -> "the document has twice " + name;
+            if (name.charAt(0) == View.INCREMENT && !after.has(name) && hasMissed(Integer.MAX_VALUE)) {
+                excuse(Excuse.UNDONE_ALONE, item != null && !item.arrived, NOTHING_DOUBLES, message);
+            } else {
+                excuse(Excuse.DOUBLE, item != null && (item.replacedAt > 0 || item.lastPoint >= 0
+                        && kept.mayLack(item.lastPoint)), NOTHING_DOUBLES, message);
+            }
+        }
+
+        /* Returns whether the author's page has stopped before a message, and cannot catch up for lack of history. */
+        private boolean hasMissed(int message) {
+            return author.tab() != null && author.tab().isOutdated() && author.tab().container.sequenceNumber() < message;
         }
 
         private void checkCells(Item line) {
@@ -391,10 +414,16 @@ final class Oracle {
         }
 
         void useUp(List<View.Entry> gone, List<View.Entry> come) {
+            // A move to a deleted place may be what has removed an item, and then its removal is still to come.
             gone.forEach(entry -> changes.stream().filter(change -> change.removes.contains(entry.name())).findFirst()
+                    .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
                     .ifPresent(change -> change.removes.remove(entry.name())));
-            come.forEach(entry -> changes.stream().filter(change -> change.adds.contains(entry.name())).findFirst()
-                    .ifPresent(change -> change.adds.remove(entry.name())));
+            // An item that returns with its column leaves a later undo of its own removal to come.
+            Map<String, Change> causes = new HashMap<>();
+            come.forEach(entry -> changes.stream().filter(change -> after.lineage(entry).stream()
+                    .anyMatch(name -> !before.has(name) && change.adds.contains(name))).findFirst()
+                    .ifPresent(change -> causes.put(entry.name(), change)));
+            causes.forEach((name, change) -> change.adds.remove(name));
         }
     }
 
@@ -419,8 +448,8 @@ final class Oracle {
             Supplier<String> message = () -> entry + " belongs in " + item.places;
             if (!entry.place().equals(View.BETWEEN) || !block.places.contains(entry.parent())) {
                 report(new Violation(NOTHING_STRAYS, message.get()));
-            } else if (latest().has(block.name)) {
-                excuse(Excuse.MISPLACED, isCopy(block.name), NOTHING_STRAYS, message);
+            } else if (latest().has(block.name) && order.swapped.add(entry.name())) {
+                excuse(Excuse.MISPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
             }
         }
     }
@@ -454,7 +483,8 @@ final class Oracle {
             String name = found.group();
             Item item = items.get(name);
             if (item != null && item.arrived && !shown.contains(name)) {
-                excuse(Excuse.RETYPED, to > from && item.copied && name.startsWith("w"), NOTHING_FORBIDDEN,
+                excuse(Excuse.RETYPED, to > from && item.copied && name.startsWith("w")
+                        && touched(from, to, (number, author) -> true).contains(name), NOTHING_FORBIDDEN,
                         () -> what + " has the deleted " + name + "; "
                                 + data.substring(Math.max(0, found.start() - 300), found.end()));
             }
@@ -467,15 +497,17 @@ final class Oracle {
                 () -> "an undo has overwritten a concurrent value of " + key));
     }
 
-    void rejected(User user, RejectedEdit edit) {
-        edit.edits().forEach(each -> NAME.matcher(each.operation().toJson()).results()
-                .forEach(found -> user.rejected.add(found.group())));
+    /** Returns the words and values in a text. */
+    static List<String> namesIn(String text) {
+        return NAME.matcher(text).results().map(found -> found.group()).toList();
     }
 
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
-        overwritten.keySet().forEach(key -> excuse(Excuse.OVERWRITTEN, true, NOTHING_VANISHES,
+        overwritten.forEach((key, undo) -> excuse(Excuse.OVERWRITTEN,
+                undo.tab.program.ended() || undo.container.disposed() || !undo.tab.link.refusals.isEmpty()
+                        || undo.tab.link.restricted, NOTHING_VANISHES,
                 () -> "an undo has overwritten a concurrent value of " + key));
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");

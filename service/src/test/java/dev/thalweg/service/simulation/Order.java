@@ -1,6 +1,7 @@
 package dev.thalweg.service.simulation;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -8,10 +9,17 @@ import java.util.function.BiConsumer;
 final class Order {
     private record Pair(String first, String second) {}
 
+    /** The items that were seen on both sides of another one. */
+    final Set<String> swapped = new HashSet<>();
+
     private final Set<Pair> seen = new HashSet<>();
 
-    /** Notes the order of some items and their neighbours, and reports each pair that was seen in the other order. */
-    void see(View view, Set<String> names, BiConsumer<String, String> swapped) {
+    /**
+     * Notes the order of some items and their neighbours.
+     *
+     * @param report receives once each pair that was seen in the other order; null for a view with pending edits
+     */
+    void see(View view, Set<String> names, BiConsumer<String, String> report) {
         for (int i = 0; i < view.entries.size(); i++) {
             View.Entry entry = view.entries.get(i);
             if (!names.contains(entry.name()) || entry.isValue() || entry.isCard()
@@ -22,11 +30,12 @@ final class Order {
                 View.Entry other = view.entries.get(j);
                 if (i != j && other.list().equals(entry.list()) && !view.doubled.contains(other.name())) {
                     Pair pair = i < j ? new Pair(entry.name(), other.name()) : new Pair(other.name(), entry.name());
-                    if (seen.contains(new Pair(pair.second, pair.first))) {
-                        swapped.accept(pair.first, pair.second);
-                    } else {
-                        seen.add(pair);
+                    boolean reversed = seen.contains(new Pair(pair.second, pair.first));
+                    if (reversed && report == null || !seen.add(pair) || !reversed) {
+                        continue;
                     }
+                    swapped.addAll(List.of(pair.first, pair.second));
+                    report.accept(pair.first, pair.second);
                 }
             }
         }

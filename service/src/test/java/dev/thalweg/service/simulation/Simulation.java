@@ -84,6 +84,11 @@ final class Simulation {
             return found != null && found.kind().equals(failed.violation().kind());
         };
         List<Step> steps = failed.steps();
+        // Long scripts lose most of their steps with a few attempts this way.
+        for (Action action : steps.stream().map(Step::action).distinct().toList()) {
+            List<Step> others = steps.stream().filter(step -> step.action() != action).toList();
+            steps = fails.test(others) ? others : steps;
+        }
         for (int before = Integer.MAX_VALUE; steps.size() < before;) {
             before = steps.size();
             steps = new ArrayList<>(Shrinker.remove(steps, fails));

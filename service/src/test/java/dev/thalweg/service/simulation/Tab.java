@@ -176,6 +176,12 @@ final class Tab {
         return container != null && !program.ended();
     }
 
+    /** Returns whether it may be unable to catch up for lack of history, so that it has to load the document again. */
+    boolean isOutdated() {
+        return container != null && container.connectionState() != ConnectionState.CONNECTED
+                && world.oracle.kept.mayLack(container.sequenceNumber() - 1);
+    }
+
     boolean hasStore() {
         return stored != null;
     }

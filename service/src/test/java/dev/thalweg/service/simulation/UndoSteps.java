@@ -120,7 +120,7 @@ final class UndoSteps {
         List<Entry> matches = new ArrayList<>();
         String difference = "; there is no step";
         for (Entry entry : from.reversed()) {
-            difference = difference(entry, change.before, after, redo);
+            difference = difference(entry, change, after, redo);
             if (difference == null) {
                 matches.addFirst(entry);
             }
@@ -145,19 +145,22 @@ final class UndoSteps {
         (redo ? done : undone).addAll(matches);
     }
 
-    private String difference(Entry entry, View before, View after, boolean redo) {
+    private String difference(Entry entry, Change change, View after, boolean redo) {
+        View before = change.before;
         String beyond = before.difference(after, entry.edit.touched);
         if (beyond != null || entry.uncertain) {
             return beyond;
         }
         Set<String> open = tab.intents.concurrent(entry.edit.seen);
         open.addAll(entry.disturbed);
+        open.addAll(oracle.order.swapped);
         String incomplete = entry.target(redo).difference(after, open);
         if (incomplete != null) {
             return incomplete;
         }
         for (String place : entry.edit.touched) {
-            if (View.isKey(place) && !entry.isRestore && entry.disturbed.isEmpty() && open.contains(place)) {
+            if (View.isKey(place) && !entry.isRestore && entry.disturbed.isEmpty() && open.contains(place)
+                    && !change.followsPending) {
                 String wanted = valueOfKey(entry, place, before, redo);
                 if (wanted != null && !wanted.equals(after.valueAt(place))) {
                     return "; " + place + " must have " + wanted + ", not " + after.valueAt(place);
@@ -171,14 +174,14 @@ final class UndoSteps {
     private String valueOfKey(Entry entry, String place, View before, boolean redo) {
         String shown = before.valueAt(place);
         Oracle.Item item = shown == null ? null : oracle.item(shown);
-        if (item == null || item.arrivedAt == 0 || tab.container.dirty()) {
+        if (item == null || item.arrivedAt == 0) {
             return null;
         }
         if (!Objects.equals(shown, entry.target(!redo).valueAt(place))) {
             return item.sender != tab && item.arrivedAt > entry.edit.seen ? shown : null;
         }
         Oracle.Item hidden = oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));
-        return redo || hidden == null || hidden.sender == tab || entry.changes.size() > 1
+        return redo || item.sender != tab || hidden == null || hidden.sender == tab || entry.changes.size() > 1
                 || hidden.arrivedAt <= entry.edit.seen || tab.intents.concurrent(item.arrivedAt).contains(place) ? null
                         : hidden.name;
     }
@@ -193,6 +196,5 @@ final class UndoSteps {
         change.moves.addAll(edit.moves);
         change.parts.addAll(edit.parts);
         change.decides |= edit.decides;
-        change.invalid |= edit.invalid;
     }
 }

@@ -4,14 +4,12 @@ import dev.thalweg.json.JsonObject;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A user. The sets have the names of items. */
+/** A user with a role and a device. */
 final class User {
     final String name;
     final Device device = new Device();
-    /** What the documents showed that were returned to the user. */
+    /** The items in the documents that were returned to the user. */
     final Set<String> returned = new HashSet<>();
-    /** The words and values in the user's rejected operations. */
-    final Set<String> rejected = new HashSet<>();
 
     private Role role;
 
