@@ -145,7 +145,7 @@ export class Comments {
         const anchors = this.#anchors;
         if (anchors instanceof Anchors) {
             anchorsOf.set(this, anchors);
-            addersOf.set(this, (range, body, prefix) => this.#addToWords(anchors, range, body, prefix, {}));
+            addersOf.set(this, (...given) => this.#addToWords(anchors, ...given));
         }
     }
 

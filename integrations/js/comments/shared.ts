@@ -1,6 +1,6 @@
 import type { Anchors } from "./anchors.js";
 import type { TextRange } from "./characters.js";
-import type { Author } from "./index.js";
+import type { Author, CommentOptions } from "./index.js";
 
 export const invalid = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 
@@ -8,7 +8,7 @@ export const invalid = (message: string): TypeError => Object.assign(new TypeErr
 export const anchorsOf = new WeakMap<object, Anchors>();
 
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
-export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string) => string>();
+export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions) => string>();
 
 /**
  * Returns who writes comments and suggestions now. The service checks the name against the token, in which it can change.

@@ -1,7 +1,7 @@
 // Suggested changes of a SharedString. The editors and the frameworks have subpaths of their own, because they are optional.
 
 import type { TextRange } from "../comments/characters.js";
-import type { Author, Comments, Thread } from "../comments/index.js";
+import type { Author, CommentOptions, Comments, Thread } from "../comments/index.js";
 import { authorIn } from "../comments/shared.js";
 import { keepRaw } from "../internal/proxies.js";
 import { suggesters, type Adopted, type Suggester } from "../internal/suggested.js";
@@ -292,17 +292,17 @@ export class Suggestions {
      * @param comments those of the same text
      * @returns the id of the thread
      */
-    comment(id: string, comments: Comments, body: string): string {
+    comment(id: string, comments: Comments, body: string, options: CommentOptions = {}): string {
         const thread = this.thread(id, comments);
         if (thread) {
-            comments.reply(thread.id, body);
+            comments.reply(thread.id, body, options);
             return thread.id;
         }
         const range = this.range(id);
         if (!range) {
             throw refused(`the text has no suggestion ${id}`);
         }
-        return startThread(comments, id, range, body);
+        return startThread(comments, id, range, body, options);
     }
 
     /** Returns the thread that {@link comment} has started. If two users have done so at the same time, it is one of both. */

@@ -2,7 +2,7 @@
 // because two threads that are started at the same time cannot share an anchor.
 
 import type { TextRange } from "../comments/characters.js";
-import type { Comments, Thread } from "../comments/index.js";
+import type { CommentOptions, Comments, Thread } from "../comments/index.js";
 import { addersOf, anchorsOf } from "../comments/shared.js";
 import type { SharedString } from "../thalweg-string.js";
 
@@ -27,7 +27,7 @@ export function threadOf(comments: Comments, text: SharedString, id: string): Th
 }
 
 /** Adds the thread of a suggestion. If that changes only blocks, the thread is on the next word, or else on the previous one. */
-export function startThread(comments: Comments, id: string, range: TextRange, body: string): string {
+export function startThread(comments: Comments, id: string, range: TextRange, body: string, options: CommentOptions): string {
     const { characters } = anchorsOf.get(comments)!;
     let words = characters.trim(range);
     if (words.from === words.to) {
@@ -38,5 +38,5 @@ export function startThread(comments: Comments, id: string, range: TextRange, bo
         const previous = /[^\s\p{Surrogate}]*\s*$/u.exec(characters.slice(Math.max(0, before.to - NEAR), before.to))![0];
         words = after.from < after.to ? { from: after.from, to: after.from + next.length } : { from: before.to - previous.length, to: before.to };
     }
-    return addersOf.get(comments)!(words, body, prefixOf(id));
+    return addersOf.get(comments)!(words, body, prefixOf(id), options);
 }
