@@ -1,5 +1,6 @@
 package org.example.approval;
 
+import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -11,6 +12,9 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 /** Starts the backend, and Thalweg's service inside it. */
 @SpringBootApplication
 public class ApprovalApplication {
+    /** Those whom a comment can mention. */
+    static final List<String> USERS = List.of("ada", "bob", "grace");
+
     public static void main(String[] args) {
         var settings = SpringApplication.run(ApprovalApplication.class, args).getEnvironment();
         System.out.println("Open http://localhost:" + settings.getProperty("local.server.port") + "/");

@@ -15,10 +15,10 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Serves the pages. Edits in the form do not pass through it: they go to Thalweg's service. */
 @Controller
-record Pages(ThalwegClient thalweg, Requests requests) {
+record Pages(ThalwegClient thalweg, Requests requests, Inbox inbox) {
     @GetMapping("/")
-    String list(Model model) {
-        model.addAttribute("rows", requests.all());
+    String list(Principal user, Model model) {
+        model.addAttribute("rows", requests.all()).addAttribute("inbox", inbox.of(user.getName()));
         return "list";
     }
 
@@ -36,6 +36,7 @@ record Pages(ThalwegClient thalweg, Requests requests) {
         var row = requests.find(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         boolean approver = AuthorityUtils.authorityListToSet(user.getAuthorities()).contains("ROLE_APPROVER");
         model.addAttribute("row", row).addAttribute("mayApprove", approver && !user.getName().equals(row.requester()));
+        model.addAttribute("users", ApprovalApplication.USERS);
         return "request";
     }
 
