@@ -23,6 +23,8 @@ enum Action {
     SET_CELL(Feature.MATRIX, 5, edit(Edits::setCell)),
     SET_KEY(Feature.MAPS, 5, edit(Edits::setKey)),
     DELETE_KEY(Feature.MAPS, 2, edit(Edits::deleteKey)),
+    COMMENT_ON_FIELD(Feature.COMMENTS, 0, edit(Edits::commentOnField)),
+    DELIVER_EVENTS(Feature.PROJECTIONS, 0, (world, slot, random) -> world.jobs.reviews.deliver(random)),
     COMMENT(Feature.COMMENTS, 5, edit(Edits::comment)),
     ATTACH(Feature.ATTACHMENTS, 3, edit(Edits::attach)),
     TRANSACTION(Feature.TRANSACTIONS, 5, edit(Edits::transaction)),

@@ -13,6 +13,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.comments.Target;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -379,6 +380,20 @@ final class Edits {
         container.runTransaction(() -> {
             Board.comments(container).add(block.text, start, end, new Author(user.name, user.name), name);
         });
+        return true;
+    }
+
+    boolean commentOnField() {
+        TreeNode card = anyCard();
+        if (tab.release < 2 || !container.canEdit(Board.COMMENTS) || card == null) {
+            return false;
+        }
+        String name = create('n', id(card));
+        expected.put(name, name);
+        change.context.add(id(card));
+        Board.comments(container).add(Target.of(Board.TREE, id(card), "title"), id(card),
+                new Author(user.name, user.name), name + " @" + Reviews.MENTIONED,
+                List.of(new Author(Reviews.MENTIONED, Reviews.MENTIONED)));
         return true;
     }
 

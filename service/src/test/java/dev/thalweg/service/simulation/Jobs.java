@@ -19,6 +19,8 @@ import java.util.function.BooleanSupplier;
 
 /** The projection and the migrations of the application's backend. They block the step that runs them. */
 final class Jobs implements AutoCloseable {
+    final Reviews reviews;
+
     private final World world;
     private final Oracle oracle;
     private final Tab tab;
@@ -37,6 +39,7 @@ final class Jobs implements AutoCloseable {
         tab = new Tab(world, "the backend", user, 1);
         tab.link.latency = 4;
         client = new SimulatedClient(tab.program, tab.program::inside, this::await, world.ids, tab.link);
+        reviews = new Reviews(world, client);
         projection = client.project(Projection.of("table", DocumentType.of(Board.type(1).schema()), id -> true,
                 this::handle).withPause(Duration.ZERO));
     }
@@ -115,6 +118,8 @@ final class Jobs implements AutoCloseable {
                 () -> "the projection does not catch up");
         oracle.throwIfViolated();
         oracle.read("the projection", world.head(), projected);
+        reviews.finish();
+        oracle.throwIfViolated();
     }
 
     /** Adds the missing parts and gives a card a title, also in a locked document. In an aimed step, a user edits too. */

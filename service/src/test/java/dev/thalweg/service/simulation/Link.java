@@ -5,6 +5,7 @@ import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
@@ -132,6 +133,11 @@ final class Link implements LocalFirstService, DocumentService {
     @Override
     public void summary(String version, Outcome<StoredSummary> outcome) {
         request(outcome, (service, answer) -> service.summary(version, answer));
+    }
+
+    @Override
+    public void versions(int count, Outcome<List<SummaryVersion>> outcome) {
+        request(outcome, (service, answer) -> service.versions(count, answer));
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
@@ -218,10 +219,18 @@ final class View {
         }
     }
 
+    static String name(Comment comment) {
+        return comment.body().split(" ", 2)[0];
+    }
+
     private void readThread(Container container, CommentThread thread) {
-        String name = thread.comments().getFirst().body();
+        String name = name(thread.comments().getFirst());
         add(name, Board.COMMENTS, thread.quote(), null);
-        if (!thread.orphaned()) {
+        if (thread.target() != null) {
+            if (thread.orphaned() == has(thread.target().node())) {
+                jumped.add(name + " is wrong about its card " + thread.quote());
+            }
+        } else if (!thread.orphaned()) {
             String words = string(container, thread.text()).getText(thread.from(), thread.to());
             if (!words.contains(thread.quote())) {
                 jumped.add(name + " is on '" + words + "' instead of " + thread.quote());
