@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { clearStore } from "thalweg/full";
 import { api, loadUser, storeOf, type BoardInfo, type User } from "./api";
 import { Avatar, Form } from "./parts";
@@ -25,9 +25,18 @@ export function Login() {
 }
 
 interface Hit { board: string; boardTitle: string; id: string; title: string; text: string }
+interface Mention { id: string; board: string; boardTitle: string; card: string; sender: string; body: string }
 
 export function Home({ user, refresh }: { user: User; refresh: () => Promise<void> }) {
     const [search, setSearch] = useState<{ query: string; hits: Hit[] }>();
+    const [mentions, setMentions] = useState<Mention[]>([]);
+    useEffect(() => {
+        // Without a connection, the list stays as it is.
+        const load = () => void api<Mention[]>("GET", "mentions").then(setMentions, () => {});
+        const timer = setInterval(load, 5000);
+        load();
+        return () => clearInterval(timer);
+    }, []);
     async function create({ title }: Record<string, string>) {
         const { id } = await api<BoardInfo>("POST", "boards", { title });
         await refresh();
@@ -55,6 +64,12 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
                 <h2>{search.hits.length ? "Cards" : "No cards"} with “{search.query}”</h2>
                 {search.hits.map((card) => <a className="tile" key={card.board + card.id} href={`#/${card.board}/${card.id}`}>
                     <b>{card.title}</b> <small>{card.boardTitle}</small> <span>{card.text}</span>
+                </a>)}
+            </section>}
+            {mentions.length > 0 && <section aria-label="Mentions">
+                <h2>Mentions</h2>
+                {mentions.map(({ id, board, boardTitle, card, sender, body }) => <a className="tile" key={id} href={`#/${board}/${card}`}>
+                    <b>{sender}</b> <small>{boardTitle}</small> <span>{body}</span>
                 </a>)}
             </section>}
             <h2>Your boards</h2>

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { Comments } from "thalweg/comments";
 import type { Suggestion, Suggestions } from "thalweg/suggestions";
 import { Change } from "./Change";
-import { Body, CommentView } from "./Comments";
+import { Body, CommentView, mentionsIn } from "./Comments";
 import { Avatar, colorOf, Form, Time } from "./parts";
 
 interface Props { editor: Editor; suggestions: Suggestions; canEdit: boolean; comments: Comments; canComment: boolean; name: string }
@@ -45,8 +45,8 @@ function SuggestionView({ suggestion, pending, selected, onSelect, onDraft, sugg
     const { id, author, time } = suggestion;
     const thread = suggestions.thread(id, comments);
     function reply({ body }: Record<string, string>) {
-        if (pending || thread) suggestions.comment(id, comments, body);
-        else if (!editor.commands.addComment(body)) throw new Error("Select the words that you comment on.");
+        if (pending || thread) suggestions.comment(id, comments, body, mentionsIn(body));
+        else if (!editor.commands.addComment(body, mentionsIn(body))) throw new Error("Select the words that you comment on.");
         onDraft(false);
     }
     return <article className={selected ? "selected" : undefined} aria-current={selected} style={{ borderLeftColor: colorOf(author.id) }}>

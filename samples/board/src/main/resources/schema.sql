@@ -5,6 +5,10 @@ create table if not exists members (
 -- The projection in Search.java fills this table.
 create table if not exists cards (board varchar(36) not null, id varchar not null, title varchar not null, text clob not null);
 create index if not exists cards_of_board on cards (board);
+-- The events in Mentions.java fill this one.
+create table if not exists mentions (
+    id varchar(36) primary key, name varchar(30) references users, received timestamp with time zone not null,
+    board varchar(36) not null, card varchar not null, sender varchar not null, body varchar not null);
 
 -- For databases from before there were comments.
 alter table boards add column if not exists format int default 1 not null;

@@ -259,14 +259,38 @@ class BoardSampleIT {
         check(guest, "comments-phone");
         button(editor, "Comment").click();
         assertThat(guest.locator(".thread")).hasCount(2);
+        editor.getByLabel("Reply").last().pressSequentially("Half");
         button(guest, "Resolve").last().click();
         assertThat(editor.locator(".thread").last()).containsText("Resolved by guest");
+        assertThat(editor.getByLabel("Reply").last()).hasValue("Half");
+        assertThat(editor.getByLabel("Reply").last()).isFocused();
+        editor.getByLabel("Reply").last().clear();
         assertThat(editor.locator(".thalweg-comment")).hasText("offline");
         button(editor, "Reopen").click();
         assertThat(card(owner, NOTES)).containsText("2 open threads");
+        guest.getByLabel("Reply").last().pressSequentially("Ask @owner or @nobody");
         button(editor, "Delete").last().click();
+        assertThat(guest.locator(".thread").last()).containsText("This thread was deleted.");
+        guest.waitForCondition(() -> {
+            guest.getByLabel("Description").locator("li p").selectText();
+            return guest.getByLabel("New comment").isVisible();
+        });
+        button(guest, "Send").last().click();
+        assertThat(editor.locator(".comment p").last()).hasText("Ask @owner or @nobody");
+        followAMention();
+        button(guest, "Delete").last().click();
         assertThat(guest.locator(".thread")).hasCount(1);
         button(guest, "Close").click();
+    }
+
+    private void followAMention() {
+        Page home = owner.context().newPage();
+        home.navigate(address);
+        Locator mention = home.getByLabel("Mentions").getByRole(AriaRole.LINK);
+        assertThat(mention).containsText("guest");
+        mention.click();
+        assertThat(home.getByLabel("Card title")).hasValue(NOTES);
+        home.close();
     }
 
     private void suggest() throws IOException {
