@@ -70,15 +70,15 @@ class Session {
         return this.#place = TextSelection.between(resolved, resolved).head;
     }
 
-    /** Selects up to some characters, and returns the letters among them. */
-    select({ editor }, length) {
+    /** Selects up to some characters, and returns the letters among them. Without `cells`, a range across cells becomes a caret. */
+    select({ editor }, length, cells = true) {
         const { doc, tr } = editor.state;
         const from = this.position(editor);
         const range = TextSelection.between(doc.resolve(from), doc.resolve(Math.min(doc.content.size, from + length)));
         // The mouse and the keys select whole cells as soon as they leave one.
         const [first, last] = [cellAround(range.$from), cellAround(range.$to)];
         const hasCells = first && last && first.pos !== last.pos && inSameTable(first, last);
-        editor.view.dispatch(tr.setSelection(hasCells ? new CellSelection(first, last) : range));
+        editor.view.dispatch(tr.setSelection(!hasCells ? range : cells ? new CellSelection(first, last) : TextSelection.create(doc, range.from)));
         this.log.push(`  selects ${JSON.stringify(editor.state.selection)}`);
         return selectedIn(editor.state);
     }
@@ -140,7 +140,15 @@ class Session {
         const overwritten = [];
         const record = ({ transaction: tr }) => !isRemote(tr) && tr.mapping.maps.forEach((map, i) =>
             map.forEach((from, to) => overwritten.push(...lettersIn(tr.docs[i].textBetween(from, to)))));
-        const handlePaste = (view, _, slice) => void (isInTable(view.state) && __pastedCells(slice) && editor.on("beforeTransaction", record));
+        const handlePaste = (view, _, slice) => {
+            const cells = isInTable(view.state) && __pastedCells(slice);
+            if (cells && cells.rows.some(({ content }) => content.some(({ attrs }) => attrs.rowspan > 1))) {
+                // prosemirror-tables throws when it selects such cells after pasting them into a table.
+                view.dispatch(view.state.tr.setSelection(TextSelection.atEnd(view.state.doc)));
+            } else if (cells) {
+                editor.on("beforeTransaction", record);
+            }
+        };
         editor.view.setProps({ handlePaste });
         await this.input.press(editor, "Control+v");
         editor.off("beforeTransaction", record);
@@ -187,7 +195,8 @@ class Session {
             check(minus(copied, lettersWith(false)).length === 0, `the clipboard has struck letters: ${copied}`);
             check(minus(source, [...copied, ...lettersWith(true)]).length === 0, `the clipboard lacks letters: ${copied}`);
         }
-        const selected = this.select(user, this.pick([0, 0, 4]));
+        // Selected cells would each get a copy.
+        const selected = this.select(user, this.pick([0, 0, 4]), false);
         return { selected, overwritten: await this.paste(user), typed: copies[0].map((each) => renamed.get(each)) };
     }
 

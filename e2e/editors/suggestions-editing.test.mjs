@@ -169,3 +169,28 @@ test("the browser does not join blocks itself for text that comes without a key"
     assert.equal(reviewer.editor.view.dom.dispatchEvent(event), false);
     await expect(MENU, "<p>Pluméoup</p>");
 });
+
+test("typing over selected cells changes only their words", async (t) => {
+    const { ada, reviewer, expect } = await open(t, PRICES.replace("4", "").replace("Cake", ""));
+    await reviewer.at("|Tea");
+    const [anchorCell, headCell] = ["|Tea", "|7"].map((pattern) => positionOf(reviewer.editor.state, pattern) - 2);
+    reviewer.editor.commands.setCellSelection({ anchorCell, headCell });
+    await reviewer.type("9");
+    const table = (first, last) => `<table><tr><td>${first}</td><td></td></tr><tr><td></td><td>${last}</td></tr></table><p>End</p>`;
+    await expect(table("Tea", "7"), table("", "9"));
+    assert.deepEqual(ada.suggestions.list().map(({ deleted, inserted, formatted }) => [deleted, inserted, formatted]), [["Tea7", "9", []]]);
+});
+
+test("a reviewer's new words outlive the rejection of a format in the same command", async (t) => {
+    const { ada, reviewer, expect } = await open(t, MENU);
+    await reviewer.at("|Plum");
+    reviewer.container.disconnect();
+    reviewer.editor.chain().setHeading({ level: 2 }).insertContent("Warm ").run();
+    ada.editor.commands.setHeading({ level: 1 });
+    await ada.container.synced();
+    const rejected = new Promise((resolve) => reviewer.container.onRejectedEdit(resolve));
+    reviewer.container.connect();
+    await rejected;
+    reviewer.rejected.length = 0;
+    await expect("<h1>Plum tart</h1><p>Soup</p>", "<h1>Warm Plum tart</h1><p>Soup</p>");
+});

@@ -8,6 +8,7 @@ import type { Attributes } from "../thalweg-local.js";
 import { markerLength, storedIndex, type Mirror, type Region } from "./mirror.js";
 import { forEachLeaf, type Leaf, type Place } from "./read.js";
 import { isBlockType, storedName, writeAttrs, writeMarks, type Vocabulary } from "./schema.js";
+import { isCell } from "./tables.js";
 
 /** A block of the editor. */
 export interface Line {
@@ -182,6 +183,24 @@ function forEachGap(before: readonly Unit[], after: readonly Unit[], visit: (i: 
     gaps.forEach((gap) => visit(...gap));
 }
 
+/** Pairs the first blocks of cells whose contents were replaced together. Matches across them would change their columns. */
+function matchCells(before: readonly Unit[], after: readonly Unit[], kept: readonly Kept[]): void {
+    const firsts = (units: readonly Unit[]) => units.filter(({ kind, line: { path, position } }) =>
+        kind === "start" && path.length > 0 && isCell(path.at(-1)!.node.type) && path.at(-1)!.position === position - 1);
+    const starts = new Map(firsts(after).map((unit) => [unit.position - 1, unit]));
+    let range = 0;
+    for (const old of firsts(before)) {
+        const cell = old.position - 1;
+        while (kept[range]!.to <= cell) {
+            range++;
+        }
+        const unit = kept[range]!.from <= cell ? starts.get(cell + kept[range]!.shift) : undefined;
+        if (unit) {
+            pair(old, unit);
+        }
+    }
+}
+
 /**
  * Matches the units that steps have left in place, and then equal ones in what they have replaced.
  *
@@ -206,6 +225,11 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
             }
         }
     }
+    forEachGap(before, after, (i, iEnd, j, jEnd) => {
+        if (i < iEnd && j < jEnd && before[i]!.line.path.at(-1) !== before[iEnd - 1]!.line.path.at(-1)) {
+            matchCells(before.slice(i, iEnd), after.slice(j, jEnd), kept);
+        }
+    });
     forEachGap(before, after, (i, iEnd, j, jEnd) => {
         if (i < iEnd && j < jEnd) {
             const replaced = before.slice(i, iEnd);

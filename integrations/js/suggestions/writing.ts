@@ -5,7 +5,7 @@ import { consumed } from "../internal/edits.js";
 import { isSuggestionKey } from "../internal/suggested.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import { markOfKind } from "./inherited.js";
-import { DECIDED, DELETION, marksOf, type Mark } from "./tags.js";
+import { DECIDED, DELETION, FORMAT, marksOf, type Mark } from "./tags.js";
 
 export interface Writer {
     readonly text: CollaborativeText;
@@ -75,7 +75,15 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
             return tag.author === author.id && pending && (kind === "insertion" ? keys.length > 0 : kind === "format" && keys.includes(changed));
         });
     }
-    text.apply(struck, { origin });
+    // The service rejects a reviewer's format after a concurrent change of its attribute. That must not cost the new words.
+    const isFormat = (edit: Edit) => "retain" in edit && Object.keys(edit.attributes ?? {}).some((key) => key.startsWith(FORMAT));
+    if (!canEdit && struck.some(isFormat) && struck.some((edit) => "insert" in edit && /[^\n\uFFFC]/.test(edit.insert))) {
+        text.apply(struck.map((edit) => (isFormat(edit) ? edit : { retain: consumed(edit) })), { origin });
+        endBatch();
+        text.apply(struck.map((edit) => (isFormat(edit) ? { retain: consumed(edit) } : edit)), { origin });
+    } else {
+        text.apply(struck, { origin });
+    }
     if (canEdit && struck.some((edit) => "insert" in edit)) {
         text.apply(clearing(struck), { origin });
     }
