@@ -233,7 +233,10 @@ class CommentRuleTest {
     void aRenamedUserEditsEarlierCommentsAndThePartCanBeAdded() {
         ThalwegClient renamed = service.client(JsonObject.builder().put("id", "Ada").put("name", "Ada L").build(),
                 Scopes.ALL);
-        watched(get(renamed.open("page", Page.TYPE))).edit(page -> page.comments().edit(thread, comment, "Why?"));
+        SharedDocument<Page> later = watched(get(renamed.open("page", Page.TYPE)));
+        // An edit before the connection is open would be sent with the new name.
+        get(service.settled());
+        later.edit(page -> page.comments().edit(thread, comment, "Why?"));
         get(renamed.open("old", DocumentType.of(parts -> parts.object("body", SharedString.TYPE)),
                 body -> body.insertText(0, "Pegs")));
         SharedDocument<Page> old = watched(get(service.client("Bob").open("old", Page.TYPE.addMissing())));
