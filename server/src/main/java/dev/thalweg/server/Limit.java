@@ -129,7 +129,7 @@ public enum Limit {
     REPLICA_MEMORY(Unit.BYTES, Runtime.getRuntime().maxMemory() / 8 * 3),
     /** Time that rules may take for one batch: 5 s, during which other edits of the same document wait. */
     CHECK_TIME(Unit.MILLISECONDS, 5000),
-    /** Time per minute that the refused edits of one user may cost a document, mainly to reload its replica: 6 s. */
+    /** Processor time per minute that refused edits may cost a document, to reload its replica: 6 s. */
     REFUSAL_TIME(Unit.MILLISECONDS, 6000),
     /** Characters of a batch of several messages or chunks: 64 Mi, room for a transaction of 32 MB in base64. */
     MAX_BATCH(Unit.CHARACTERS, 64L * 1024 * 1024),

@@ -56,16 +56,12 @@ final class Admission {
     /* Checks get their time once more for this many operations or characters, because they apply the batch. */
     private static final int LARGE_OPERATIONS = 10_000;
     private static final int LARGE_CHARACTERS = 500_000;
-    private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
-    /* What a reload counts at least, so that small documents have a limit, too. */
-    private static final long MIN_COST = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final SessionContext context;
     private final DocumentKey key;
     private final DocumentReplica replica;
     private final long checkMillis;
-    /* By user, the time at which all that their refused batches have cost is paid off. */
-    private final Map<String, Long> debts = new HashMap<>();
+    private final RefusalBudget budget;
     /* These two are guarded by this object. */
     private final Map<String, Integer> late = new HashMap<>();
     private @Nullable Call running;
@@ -75,6 +71,7 @@ final class Admission {
         this.key = key;
         this.replica = replica;
         checkMillis = context.replicas().limits().getInt(Limit.CHECK_TIME);
+        budget = new RefusalBudget(context.replicas().limits().get(Limit.REFUSAL_TIME), System::nanoTime);
     }
 
     /**
@@ -142,7 +139,7 @@ final class Admission {
 
     /** Returns the seconds for which edits of a member's user are deferred because of what earlier refusals have cost. */
     double delay(Member member) {
-        long wait = waitNanos(Credential.user(member.client().user()));
+        long wait = budget.waitNanos(Credential.user(member.client().user()));
         // A client's timer may be a millisecond early.
         return wait == 0 ? 0 : (TimeUnit.NANOSECONDS.toMillis(wait) + 2) / 1000.0;
     }
@@ -168,7 +165,7 @@ final class Admission {
         context.monitor().failed(key, "a check of an edit of " + key + " is too slow; its author will try again",
                 given.where());
         replica.discard();
-        charge(given.call().user(), given.call().allowedNanos() + replica.loadNanos());
+        budget.charge(given.call().user(), replica.loadNanos(), given.call().allowedNanos());
         return new Decision.Defer("The edit could not be checked within " + checkMillis + " ms", RETRY_SECONDS);
     }
 
@@ -242,24 +239,14 @@ final class Admission {
                 return new Decision.Defer("Earlier edits of this user are still being checked", RETRY_SECONDS);
             }
         }
-        long wait = waitNanos(user);
+        long wait = budget.waitNanos(user);
         return wait <= 0 ? null
-                : new Decision.Defer("Refused edits of this user have taken more than the limit of "
+                : new Decision.Defer("Refused edits of this document have taken more than the limit of "
                         + context.replicas().limits().get(Limit.REFUSAL_TIME) + " ms per minute",
                         Math.ceil(wait / 1e9));
     }
 
-    private long waitNanos(String user) {
-        Long paidAt = debts.isEmpty() ? null : debts.get(user);
-        return paidAt == null ? 0 : Math.max(0, paidAt - System.nanoTime() - MINUTE);
-    }
-
-    private void charge(String user, long nanos) {
-        long now = System.nanoTime();
-        debts.values().removeIf(paidAt -> paidAt - now <= 0);
-        double share = context.replicas().limits().get(Limit.REFUSAL_TIME) / 60_000.0;
-        // Nobody waits for more than a minute, however slow the document is.
-        long debt = debts.getOrDefault(user, now) - now + (long) (Math.max(nanos, MIN_COST) / share);
-        debts.put(user, now + Math.min(debt, 2 * MINUTE));
+    private void charge(String user, long reloadNanos) {
+        budget.charge(user, reloadNanos, 0);
     }
 }

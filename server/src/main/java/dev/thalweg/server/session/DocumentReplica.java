@@ -7,6 +7,8 @@ import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +22,7 @@ final class DocumentReplica {
     /* The estimate counts all operations, also those that later ones have overwritten. A reload corrects it. */
     private static final int MAX_GROWTH = 4;
     private static final long SMALL = 16 << 20;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final SessionContext context;
     private final Replicas replicas;
@@ -91,7 +94,7 @@ final class DocumentReplica {
         return unreadable;
     }
 
-    /** Returns the time of the last load. */
+    /** Returns the processor time of the last load, which a busy machine does not increase. */
     long loadNanos() {
         return loadNanos;
     }
@@ -118,8 +121,15 @@ final class DocumentReplica {
         replicas.remove(this);
     }
 
+    /* Returns -1 if it is not measured. */
+    private static long cpuNanos() {
+        return THREADS.isCurrentThreadCpuTimeSupported() && !Thread.currentThread().isVirtual()
+                ? THREADS.getCurrentThreadCpuTime() : -1;
+    }
+
     private void load(List<LoggedMessage> unwritten) throws StoreException {
         long start = System.nanoTime();
+        long cpuStart = cpuNanos();
         try {
             capacity = replicas.capacity(key, required);
             Replica replica = replicas.read(key, capacity, sessionUsers);
@@ -132,8 +142,9 @@ final class DocumentReplica {
             }
             current = replica;
             loadedBytes = replica.bytes();
-            loadNanos = System.nanoTime() - start;
-            context.monitor().replicaLoaded(key, loadNanos);
+            long nanos = System.nanoTime() - start;
+            loadNanos = cpuStart < 0 ? nanos : Math.max(0, cpuNanos() - cpuStart);
+            context.monitor().replicaLoaded(key, nanos);
         } catch (ProtocolException | Replica.TooLarge e) {
             unreadable = e.getMessage();
         }
