@@ -97,6 +97,7 @@ const sidebar = [
   section("Reference", [
     section("APIs", [
       page("API status", "api-status"),
+      page("Versions and platforms", "versions"),
       javadoc,
       page("JavaScript API", "javascript-api"),
       page("JavaScript API: full", "javascript-api-full"),

@@ -10,6 +10,7 @@ const ABSOLUTE = /^(?:[a-z][a-z0-9+.-]*:|\/)/i;
 const PAGES = {
   "release-notes": "CHANGELOG.md",
   contributing: "CONTRIBUTING.md",
+  vulnerabilities: "SECURITY.md",
   benchmarks: "tools/bench/README.md",
   "more-benchmarks": "tools/bench/more.md",
   deep: "tools/testkit/README.md",
