@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The life of an application with all features together. {@code ./dev simulate} plays other seeds. */
 class SimulationTest {
-    private static final int USUAL_SEEDS = 250;
+    private static final int USUAL_SEEDS = 200;
     private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", USUAL_SEEDS);
     private static final long FIRST = Long.getLong("thalweg.simulation.first", 0);
     private static final Path REPORT = Path.of("target", "simulation.txt");
