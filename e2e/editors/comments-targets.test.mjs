@@ -15,7 +15,8 @@ class Size extends factory.object("Size", { length: factory.number }) {}
 class Item extends factory.object("Item", { id: factory.identifier, cost: factory.required(factory.number, { key: "price" }), size: Size }) {}
 class Note extends factory.object("Note", { text: factory.string }) {}
 const Items = factory.array("Items", Item);
-class Order extends factory.object("Order", { title: factory.string, items: Items, later: Items, notes: factory.array("Notes", Note) }) {}
+class Order extends factory.object("Order", { title: factory.string, items: Items, later: Items, notes: factory.array("Notes", Note),
+    gift: factory.optional(factory.object("Gift", { id: factory.identifier, name: factory.string })) }) {}
 const VIEW = new TreeViewConfiguration({ schema: Order });
 const item = (id) => ({ id, cost: 5, size: { length: 1 } });
 
@@ -68,6 +69,20 @@ test("a comment on a row that another user has just removed is kept", async (t) 
     assert.deepEqual([target.node, target.field, quote, orphaned], ["rope", "size.length", "size.length", true]);
     assert.equal(bob.comments.threads({ node: rope.size }).length, 1);
     assert.equal(ada.comments.threads(target).length, 1);
+});
+
+test("a thread on a field of a missing object stays there when the object is created", async (t) => {
+    const { ada, bob, settle } = await pages(t);
+    const early = bob.comments.add({ node: bob.order, field: "gift.name" }, "Please fill in");
+    ada.order.gift = { name: "Map" };
+    await settle();
+    const late = bob.comments.add({ node: bob.order, field: "gift.name" }, "Thanks");
+    assert.equal(bob.comments.thread(late).target.node, bob.order.gift.id);
+    const ids = (target) => bob.comments.threads(target).map(({ id }) => id).toSorted();
+    for (const target of [{ node: bob.order, field: "gift.name" }, { node: bob.order.gift, field: "name" }, { node: bob.order.gift }]) {
+        assert.deepEqual(ids(target), [early, late].toSorted());
+    }
+    assert.deepEqual(ids({ node: bob.order.gift, field: "id" }), []);
 });
 
 test("typing does not search the tree for the row of an orphaned thread", async (t) => {

@@ -165,7 +165,7 @@ export class Comments {
     threads(target?: Target): readonly Thread[] {
         const anchors = this.#anchors;
         if (target !== undefined && anchors instanceof Targets) {
-            return this.#oldestFirst(anchors.all(anchors.resolve(target)));
+            return this.#oldestFirst(anchors.resolve(target).flatMap((stored) => anchors.all(stored)));
         }
         // This also reads the latest changes.
         anchors.get("");
@@ -222,7 +222,7 @@ export class Comments {
             }
             return this.#addToWords(anchors, subject as TextRange, body, "", options);
         }
-        const target = anchors.resolve(subject as Target);
+        const target = anchors.resolve(subject as Target)[0]!;
         const { quote = target.field } = options;
         if (typeof quote !== "string" || quote.length > MAX_QUOTE) {
             throw invalid(`quote must be a string of at most ${MAX_QUOTE} characters, was ${typeof quote === "string" ? `${quote.length} long` : String(quote)}`);

@@ -59,8 +59,11 @@ export class Rows {
         return Object.entries(fields).filter(([, field]) => field?.kind?.toLowerCase() === "identifier").map(([name]) => node[name] as string);
     }
 
-    /** Returns the nearest identifier at or above a field of a node, and the stored keys below that. */
-    locate(node: Node, field: string): { node: string; field: string } {
+    /**
+     * Returns the nearest identifier at or above a field of a node, and the stored keys below that. The same follows for the
+     * objects around it, where a thread was stored if the nearer ones did not exist yet.
+     */
+    locate(node: Node, field: string): { node: string; field: string }[] {
         const names = field === "" ? [] : field.split(".");
         // A name with points leads through objects, which can have identifiers of their own.
         let owner = node;
@@ -68,14 +71,18 @@ export class Rows {
             owner = owner[names.shift()!] as Node;
         }
         const keys = names.map((name, i) => (i === 0 ? storedKey(owner, name) : name));
+        const places = [];
         for (let at = owner; ;) {
             const [id] = this.#identifiers(at);
             const { parent, key } = at[PLACE]();
             const root = this.#root;
             if (id !== undefined || !parent && isNode(root) && schemaOf(root).identifier === schemaOf(at).identifier) {
-                return { node: id ?? "", field: keys.join(".") };
+                places.push({ node: id ?? "", field: keys.join(".") });
             }
             if (!parent || typeof key === "number") {
+                if (places.length > 0) {
+                    return places;
+                }
                 throw invalid(`a node that is in an array or was removed needs a field of the type identifier for comments, but ${schemaOf(at).identifier} has none`);
             }
             keys.unshift(storedKey(parent, key!));

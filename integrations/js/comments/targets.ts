@@ -89,15 +89,15 @@ export class Targets {
         return () => void this.#listeners.delete(own);
     }
 
-    /** Returns the form in which a target is stored. */
-    resolve(target: Target): ThreadTarget {
+    /** Returns the forms in which a target can be stored. The first is that of a new thread. */
+    resolve(target: Target): ThreadTarget[] {
         if (typeof target !== "object" || target === null || isNode(target) || "from" in target || typeof (target.field ?? "") !== "string"
             || "node" in target && target.node == null) {
             throw invalid("without the option text, a thread needs a target: { node, field }, { node }, or {} for the document");
         }
         const { node = "", field = "" } = target;
         if (typeof node === "string" && !target.part && node + field === "") {
-            return { part: "", node, field };
+            return [{ part: "", node, field }];
         }
         const parts = this.#parts;
         const part = typeof node === "string" ? target.part : Object.keys(parts)
@@ -106,7 +106,8 @@ export class Targets {
             throw invalid(typeof node === "string" ? `the part of a target must be an initial object, was ${String(part)}`
                 : "the node of a target must be an initial object, or a node in one that is a tree");
         }
-        return { part, ...(isNode(node) ? this.#rowsOf(part)!.locate(node, field) : { node: typeof node === "string" ? node : "", field }) };
+        return isNode(node) ? this.#rowsOf(part)!.locate(node, field).map((place) => ({ part, ...place }))
+            : [{ part, node: typeof node === "string" ? node : "", field }];
     }
 
     #rowsOf(part: string): Rows | undefined {
