@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * <p>Each event arrives at least once, also after a crash, and those of a document arrive in the order of its edits.
  * Restores cause none, and neither does the content with which a document is created or copied. What is deleted or undone
- * before its delivery is left out. An undo that brings something back can repeat its event, with the same id.
+ * before its delivery is left out, unless its whole text was removed. An undo that brings something back can repeat its
+ * event, with the same id.
  */
 public final class ReviewEvents {
     /**

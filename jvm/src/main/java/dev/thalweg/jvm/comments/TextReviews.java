@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the events of the mentions and suggestions in the strings of a document. */
 final class TextReviews {
     private static final JsonValue MENTION = JsonValue.of("mention");
+    private static final JsonValue AT = JsonValue.of("@");
 
     /** What a character says about a suggestion. */
     record Tag(Handle text, String id, Author author) {}
@@ -34,8 +35,11 @@ final class TextReviews {
     /** A change of some characters. Attributes are empty where the characters do not exist. */
     private record Step(int length, JsonObject before, JsonObject after, boolean removes) {}
 
-    /** The numbers of mentions by user, and of tagged characters by suggestion. */
-    private record Counts(Map<String, Integer> mentions, Map<String, Integer> tags) {}
+    /** What tells a mention from others. Without a key, which is then empty, those of a user can only be counted. */
+    private record Mention(String userId, String key) {}
+
+    /** The numbers of equal mentions, and of tagged characters by suggestion. */
+    private record Counts(Map<Mention, Integer> mentions, Map<String, Integer> tags) {}
 
     private final DocumentReviews events;
     private final Container container;
@@ -112,19 +116,20 @@ final class TextReviews {
 
     /* Only what the steps add in sum is new. So moving a mention or typing in a suggestion is no event. */
     private void read(Handle text, List<Step> steps, Counts now) {
-        Map<String, Integer> mentions = new LinkedHashMap<>();
-        Map<String, Author> users = new HashMap<>();
+        Map<Mention, Integer> mentions = new LinkedHashMap<>();
+        Map<Mention, Author> users = new HashMap<>();
         Map<String, Integer> tags = new LinkedHashMap<>();
         Map<String, JsonObject> added = new HashMap<>();
         for (Step step : steps) {
             Author gone = mentioned(step.before());
             Author user = mentioned(step.after());
             if (gone != null) {
-                mentions.merge(gone.id(), -1, Integer::sum);
+                mentions.merge(new Mention(gone.id(), key(step.before())), -1, Integer::sum);
             }
             if (user != null) {
-                mentions.merge(user.id(), 1, Integer::sum);
-                users.put(user.id(), user);
+                Mention mention = new Mention(user.id(), key(step.after()));
+                mentions.merge(mention, 1, Integer::sum);
+                users.put(mention, user);
             }
             tags(step.before()).values().forEach(tag -> tags.merge(SuggestionKeys.id(tag), -step.length(), Integer::sum));
             for (JsonObject tag : tags(step.after()).values()) {
@@ -132,10 +137,10 @@ final class TextReviews {
                 added.put(SuggestionKeys.id(tag), tag);
             }
         }
-        mentions.forEach((id, more) -> {
-            int total = now.mentions().merge(id, more, Integer::sum);
+        mentions.forEach((mention, more) -> {
+            int total = now.mentions().merge(mention, more, Integer::sum);
             for (int number = total - more + 1; number <= total; number++) {
-                mention(text, Objects.requireNonNull(users.get(id)), number);
+                mention(text, mention, Objects.requireNonNull(users.get(mention)), number);
             }
         });
         Set<String> undone = namedByDecisions(steps);
@@ -152,9 +157,9 @@ final class TextReviews {
         counts.put(text, now);
     }
 
-    private void mention(Handle text, Author user, int number) {
-        events.found(List.of("mention", created, text.path(), user.id(), Integer.toString(number)), null,
-                origin -> Objects.requireNonNull(counts.get(text)).mentions().getOrDefault(user.id(), 0) < number ? null
+    private void mention(Handle text, Mention mention, Author user, int number) {
+        events.found(List.of("mention", created, text.path(), user.id(), mention.key(), Integer.toString(number)), null,
+                origin -> Objects.requireNonNull(counts.get(text)).mentions().getOrDefault(mention, 0) < number ? null
                         : new ReviewEvent.Mentioned(origin, user, text, null, null));
     }
 
@@ -230,10 +235,16 @@ final class TextReviews {
     /* Returns the user whom a character mentions in the text without pending suggestions, or null. */
     private static @Nullable Author mentioned(JsonObject attributes) {
         JsonObject base = SuggestionKeys.baseAttributes(attributes);
-        return MENTION.equals(base.get("$embed")) && !SuggestionKeys.isInserted(attributes)
+        // Tiptap uses the same node for other things, such as #tags.
+        boolean ofUser = !(base.get("$.mentionSuggestionChar") instanceof JsonString sign) || sign.equals(AT);
+        return MENTION.equals(base.get("$embed")) && ofUser && !SuggestionKeys.isInserted(attributes)
                 && base.get("$.id") instanceof JsonString id && !id.value().isEmpty()
                         ? new Author(id.value(), base.get("$.label") instanceof JsonString label ? label.value() : "")
                         : null;
+    }
+
+    private static String key(JsonObject attributes) {
+        return SuggestionKeys.baseAttributes(attributes).get("$.key") instanceof JsonString key ? key.value() : "";
     }
 
     private static JsonValue orNull(@Nullable JsonValue value) {

@@ -208,6 +208,30 @@ class ReviewEventsTest {
     }
 
     @Test
+    void aMentionWithANewKeyIsNewAfterAnEarlierOneWasDeleted() {
+        JsonObject first = MENTION.with("$.key", JsonValue.of("first"));
+        edit(ada, page -> page.body().insertMarker(1, 1, first));
+        assertThat(news()).containsExactly("ada mentions cem in a text");
+        edit(ada, page -> page.body().removeText(1, 2));
+        assertThat(news()).isEmpty();
+        edit(bob, page -> page.body().insertMarker(9, 1, MENTION.with("$.key", JsonValue.of("second"))));
+        assertThat(news()).containsExactly("bob mentions cem in a text");
+        undo(ada);
+        assertThat(news()).isEmpty();
+        edit(bob, page -> page.body().removeText(1, 2));
+        edit(bob, page -> page.body().insertMarker(5, 1, first));
+        assertThat(news()).isEmpty();
+    }
+
+    @Test
+    void aTagIsNoMentionOfAUser() {
+        edit(ada, page -> page.body().insertMarker(1, 1, MENTION.with("$.mentionSuggestionChar", JsonValue.of("#"))));
+        assertThat(news()).isEmpty();
+        edit(bob, page -> page.body().insertMarker(1, 1, MENTION.with("$.mentionSuggestionChar", JsonValue.of("@"))));
+        assertThat(news()).containsExactly("bob mentions cem in a text");
+    }
+
+    @Test
     void copiedAndEarlierContentHasNoEventsEvenAfterAnUndo() {
         edit(ada, page -> {
             page.comment(ADA, "@bob Early");
