@@ -86,6 +86,31 @@ for (const how of ["cut and paste", "dragging"]) {
     });
 }
 
+for (const [first, key] of [["an undo", "Control+z"], ["a paste", "Control+v"]]) {
+    test(`a cut that ${first} has put back is pasted as a copy`, async (t) => {
+        const { ada, expect } = await withPear(t);
+        await ada.at("|Plum", "tart|");
+        await ada.press("Control+x");
+        await ada.press(key);
+        await ada.at("Soup|");
+        await ada.press("Control+v");
+        await expect("<p>Plum tart</p><p>SoupPear tart</p>", "<p>Pear tart</p><p>SoupPear tart</p>");
+        assert.deepEqual(ada.suggestions.list().map(({ deleted, inserted }) => [deleted, inserted]), [["Plum", "Pear"]]);
+    });
+}
+
+test("a cut whose paste was undone still moves its suggestion", async (t) => {
+    const { ada, expect } = await withPear(t);
+    await ada.at("|Plum", "tart|");
+    await ada.press("Control+x");
+    await ada.at("|Soup");
+    await ada.press("Control+v");
+    await ada.press("Control+z");
+    await ada.at("Soup|");
+    await ada.press("Control+v");
+    await expect("<p></p><p>SoupPlum tart</p>", "<p></p><p>SoupPear tart</p>");
+});
+
 test("a copy has one version", async (t) => {
     const { ada, expect } = await withPear(t);
     await ada.at("|Plum", "tart|");
@@ -139,6 +164,33 @@ test("a new column in a suggested row does not keep that row", async (t) => {
     ada.editor.commands.addColumnAfter();
     const rows = "<table><tr><td>Tea</td><td>4</td><td></td></tr><tr><td>Cake</td><td>7</td><td></td></tr>";
     await expect(`${rows}</table><p>End</p>`, `${rows}<tr><td></td><td></td><td></td></tr></table><p>End</p>`);
+});
+
+const tableOf = (...rows) => `<table>${rows.map((row) => `<tr>${row.map((cell) => `<td>${cell}</td>`).join("")}</tr>`).join("")}</table><p>End</p>`;
+
+for (const [command, accepted, undone] of [
+    ["deleteRow", tableOf(["Tea", "4"], ["", ".50"]), tableOf(["Tea", "4"])],
+    ["deleteColumn", tableOf(["Tea", ""], ["Cake", ".50"]), tableOf(["Tea"], ["Cake"])],
+]) {
+    test(`what an editor types into a cell stays there after a suggested ${command}`, async (t) => {
+        const { ada, reviewer, expect } = await open(t, PRICES);
+        await reviewer.at("7|");
+        reviewer.editor.commands[command]();
+        await ada.at("7|");
+        await ada.type(".50");
+        await expect(PRICES.replace("7", "7.50"), accepted);
+        await ada.press("Control+z");
+        await expect(PRICES, undone);
+    });
+}
+
+test("typing in a cell leaves a suggested join of its paragraphs", async (t) => {
+    const { ada, reviewer, expect } = await open(t, tableOf(["<p>Tea</p><p>pot</p>"]));
+    await reviewer.at("|pot");
+    await reviewer.press("Backspace");
+    await ada.at("pot|");
+    await ada.type("s");
+    await expect(tableOf(["<p>Tea</p><p>pots</p>"]), tableOf(["Teapots"]));
 });
 
 test("Backspace passes struck empty blocks", async (t) => {

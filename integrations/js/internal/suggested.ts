@@ -45,6 +45,8 @@ export interface Suggester {
     /** Whether the user may edit or suggest. */
     writable(): boolean;
     suggesting(): boolean;
+    /** Returns how many characters have a tag of a suggestion. */
+    sizeOf(id: string): number;
     /** @param moved whether the edits insert what was deleted elsewhere, with the tags that it had there */
     translate(edits: readonly Edit[], moved: boolean): Translation;
     /** Applies what `translate` has returned. */

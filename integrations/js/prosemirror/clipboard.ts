@@ -7,6 +7,7 @@ import { Transform } from "prosemirror-transform";
 import type { EditorProps, EditorView } from "prosemirror-view";
 import type { Suggester } from "../internal/suggested.js";
 import { isStruck } from "../suggestions/inherited.js";
+import { marksOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import type { Connection } from "./connection.js";
 import type { Excerpt } from "./moves.js";
@@ -21,8 +22,13 @@ interface Content {
     readonly copy: Slice;
 }
 
+interface Cut extends Content {
+    /** For each suggestion in it, how many characters that had before. */
+    readonly sizes: readonly (readonly [id: string, size: number])[];
+}
+
 /* What an editor has cut from each text, until something else is copied. */
-const cuts = new WeakMap<CollaborativeText, Content>();
+const cuts = new WeakMap<CollaborativeText, Cut>();
 
 const cellOf = ({ line }: Unit) => line.path.findLast(({ node }) => isCell(node.type));
 const isWholeBlock = (first: Unit, last: Unit) => (first.kind === "start" || first.kind === "whole") && (last.kind === "end" || last.kind === "whole");
@@ -76,7 +82,13 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
     /* The move for which the editor is about to call transformPasted. */
     let move: Excerpt | undefined;
     const selected = (selection: Selection) => connection() && contentOf(connection()!, selection);
-    const pendingCut = () => (suggester.suggesting() ? undefined : cuts.get(text));
+
+    /* While a paste or an undo has put the suggestions of a cut back, a further paste is a copy. */
+    function pendingCut(): Cut | undefined {
+        const cut = suggester.suggesting() ? undefined : cuts.get(text);
+        const isBack = cut !== undefined && cut.sizes.length > 0 && cut.sizes.every(([id, size]) => suggester.sizeOf(id) >= size);
+        return isBack ? undefined : cut;
+    }
 
     function copy(view: EditorView, event: ClipboardEvent): boolean {
         const { selection, tr } = view.state;
@@ -86,7 +98,9 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         const content = selected(selection);
         const isCut = event.type === "cut" && view.editable;
         if (content && isCut && !suggester.suggesting()) {
-            cuts.set(text, content);
+            const ids = new Set([...new Set(content.source.tagged.values())]
+                .flatMap((attributes) => marksOf(attributes).filter(({ pending }) => pending).map(({ tag }) => tag.id)));
+            cuts.set(text, { ...content, sizes: [...ids].map((id) => [id, suggester.sizeOf(id)]) });
         } else {
             cuts.delete(text);
         }

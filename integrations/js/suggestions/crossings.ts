@@ -4,7 +4,7 @@ import { containersOf, type Enclosure, type Span } from "../internal/blocks.js";
 import { combined } from "../internal/parts.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { changesOf } from "../prosemirror/spans.js";
-import { existenceTags } from "./inherited.js";
+import { existenceTags, isStruck } from "./inherited.js";
 
 /* How many characters are read at first in search of the ends of a table. */
 const WINDOW = 256;
@@ -29,6 +29,13 @@ function markersAround(text: CollaborativeText, from: number, to: number): Attri
             return [...before.slice(first + 1), ...markers(from, to), ...(last < 0 ? after : after.slice(0, last))];
         }
     }
+}
+
+/** Returns whether all blocks of the cell around a marker are struck. */
+export function isInStruckCell(text: CollaborativeText, position: number, marker: Attributes): boolean {
+    const keyOf = (each: Attributes) => JSON.stringify(cellsOf(each).map(({ row, cell }) => [row.id, cell.id]));
+    return isStruck(marker) && cellsOf(marker).length > 0
+        && markersAround(text, position, position).every((each) => isStruck(each) || keyOf(each) !== keyOf(marker));
 }
 
 export interface Crossing {

@@ -1,11 +1,11 @@
 // What a direct edit adds to a suggestion shares its fate.
 
 import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
-import { consumed } from "../internal/edits.js";
+import { consumed, growthOf } from "../internal/edits.js";
 import type { Translation } from "../internal/suggested.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
-import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
-import { formatTags, markOfKind } from "./inherited.js";
+import { cellsOf, crossingsOf, isBlockMarker, isInStruckCell } from "./crossings.js";
+import { formatTags, isStruck, markOfKind } from "./inherited.js";
 import { INSERTION, marksOf } from "./tags.js";
 
 /* How many characters are read at first in search of the start of a block. */
@@ -16,14 +16,55 @@ const WORD = /^(?:(?![\p{sc=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc
 const read = (text: CollaborativeText, from: number, to: number) => text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
 const insertionOf = (span: Span | undefined) => markOfKind(span?.attributes, "insertion")?.tag;
 
-/* Returns the attributes of the last marker of a block before a position. */
-function markerBefore(text: CollaborativeText, position: number): Attributes | undefined {
+/** The marker or the end of a block. */
+interface Delimiter {
+    readonly position: number;
+    readonly attributes: Attributes;
+}
+
+function startBefore(text: CollaborativeText, position: number): Delimiter | undefined {
     for (let size = WINDOW; ; size *= 2) {
-        const marker = read(text, position - size, position).findLast(isBlockMarker);
-        if (marker || size >= position) {
-            return marker?.attributes;
+        const spans = read(text, position - size, position);
+        const index = spans.findLastIndex(isBlockMarker);
+        if (index >= 0) {
+            return { position: position - growthOf(spans.slice(index + 1)) - 1, attributes: spans[index]!.attributes! };
+        } else if (size >= position) {
+            return undefined;
         }
     }
+}
+
+function endAfter(text: CollaborativeText, position: number): Delimiter | undefined {
+    for (let from = position; from < text.length;) {
+        for (const { insert, attributes = NO_ATTRIBUTES } of read(text, from, from + WINDOW)) {
+            if (insert.includes(BLOCK_END)) {
+                return { position: from + insert.indexOf(BLOCK_END), attributes };
+            }
+            from += insert.length;
+        }
+    }
+    return undefined;
+}
+
+/* Returns the attributes of the last marker of a block before a position. */
+const markerBefore = (text: CollaborativeText, position: number) => startBefore(text, position)?.attributes;
+
+/* Returns edits that also remove the suggested deletions of some delimiters. */
+function withoutDeletions(edits: readonly Edit[], delimiters: readonly Delimiter[]): readonly Edit[] {
+    return delimiters.reduce((all, { position, attributes }) => {
+        const removal = Object.fromEntries(marksOf(attributes).filter(({ kind }) => kind === "deletion").map(({ key }) => [key, null]));
+        const rest = position + 1 - all.reduce((sum, edit) => sum + consumed(edit), 0);
+        let passed = 0;
+        return [...all, ...(rest > 0 ? [{ retain: rest }] : [])].flatMap((edit: Edit): Edit[] => {
+            const offset = position - passed;
+            passed += consumed(edit);
+            return !("retain" in edit) || offset < 0 || position >= passed ? [edit] : [
+                { ...edit, retain: offset },
+                { retain: 1, attributes: { ...edit.attributes, ...removal } },
+                { ...edit, retain: passed - position - 1 },
+            ].filter(({ retain }) => retain > 0);
+        });
+    }, edits);
 }
 
 /** Some insertions in place of a range of the text. */
@@ -62,6 +103,19 @@ class Replacement {
         return after && !isBlockMarker(next) && marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id) ? next : undefined;
     }
 
+    /** Returns the delimiters of the block if it puts words into a struck cell. Without them, the words would end up in another cell. */
+    struckDelimiters(): Delimiter[] {
+        const [first] = this.inserted as [Span];
+        const hasWords = !isBlockMarker(first) && first.insert !== BLOCK_END && this.inserted.some(({ attributes }) => !isStruck(attributes));
+        const isAtStruck = isStruck(this.#previous?.attributes) || isStruck(this.#next?.attributes);
+        const start = hasWords && isAtStruck ? startBefore(this.text, this.from) : undefined;
+        if (!start || !isInStruckCell(this.text, start.position, start.attributes)) {
+            return [];
+        }
+        const end = endAfter(this.text, this.to);
+        return end && isStruck(end.attributes) ? [start, end] : [start];
+    }
+
     /** Returns the tags for the attributes that an insertion has from a suggested format. */
     formats(span: Span): Attributes {
         const { insert, attributes = NO_ATTRIBUTES } = span;
@@ -88,6 +142,7 @@ class Replacement {
 export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean): Translation {
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
+    const kept: Delimiter[] = [];
     let [from, to] = [0, 0];
     let inserted: Span[] = [];
     for (const edit of [...edits, { retain: 0 }]) {
@@ -97,6 +152,7 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
             const replacement = new Replacement(text, from, to, inserted);
             const host = replacement.host(moved);
             const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
+            kept.push(...replacement.struckDelimiters());
             let ofCell: Attributes = {};
             for (const [i, span] of inserted.entries()) {
                 if (isBlockMarker(span)) {
@@ -120,5 +176,5 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
     const hasFormats = [...added.values()].some(({ formats }) => Object.keys(formats).length > 0);
     const correction = !hasFormats ? [] : edits.flatMap((edit): Edit[] =>
         ("insert" in edit ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }] : "retain" in edit ? [{ retain: edit.retain }] : []));
-    return { stored, correction };
+    return { stored: withoutDeletions(stored, kept), correction };
 }

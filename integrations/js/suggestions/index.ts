@@ -95,6 +95,7 @@ export class Suggestions {
             part: this.#part,
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             suggesting: () => this.suggesting,
+            sizeOf: (id) => this.#runs.sizeOf(id),
             translate: (edits, moved) => (this.suggesting ? translate(this.#text, edits, this.#user!)
                 : this.#runs.isEmpty ? { stored: edits, correction: [] } : direct(this.#text, edits, moved)),
             write: (stored, origin) => (this.suggesting ? this.#writeSuggested(stored, origin) : this.#text.apply(stored, { origin })),

@@ -83,6 +83,12 @@ export class Runs {
         return runs[0] && { from: runs[0].from, to: runs.at(-1)!.to };
     }
 
+    /** Returns how many characters have a tag of a suggestion. */
+    sizeOf(id: string): number {
+        this.#refresh();
+        return [...this.#entries.get(id)?.runs ?? []].reduce((sum, { from, to }) => sum + to - from, 0);
+    }
+
     authorOf(id: string): string | undefined {
         this.#refresh();
         const [run] = this.#entries.get(id)?.runs ?? [];
