@@ -98,6 +98,7 @@ final class Shrink {
         if (!result.success) {
             throw new IllegalArgumentException(name + " cannot be read: " + result.errors);
         }
+        Constants.rewrite(compiler.getRoot());
         Locals.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);
     }

@@ -64,6 +64,16 @@ class ShrinkTest {
     }
 
     @Test
+    void writesConstantsLast() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = $n => [$n === null, $n < 3, -4 >= $n, $n + -5 | 0, $n + -6, $n >>> 7 | 0, $n >>> 32 | 0];
+                export { a_all as all };
+                """);
+        assertThat(small).contains("===null,", "<3,", "<=-4,", "-5|0,", "+-6,", ">>>7,", ">>>32|0").doesNotContain("+-5");
+    }
+
+    @Test
     void keepsOnlyTheNamesOfExceptions() {
         String small = Shrink.shrink(RUNTIME + """
                 function jl_Throwable() { jl_Object.call(this); }
