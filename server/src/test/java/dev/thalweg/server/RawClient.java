@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class RawClient implements AutoCloseable, WebSocket.Listener {
     private static final long PATIENCE_SECONDS = 20;
 
+    /** The scopes that it states when it connects, apart from those of its token. */
+    List<String> statedScopes = List.of();
     private final WebSocket socket;
     private final List<String> unread = new ArrayList<>();
     private final List<JsonObject> operations = new ArrayList<>();
@@ -79,8 +81,8 @@ public final class RawClient implements AutoCloseable, WebSocket.Listener {
                 .put("capabilities", JsonObject.of("interactive", JsonValue.of(type == null)))
                 .putIfPresent("type", type).put("environment", "test").build();
         JsonObject who = JsonObject.builder().put("details", details).put("permission", JsonArray.EMPTY)
-                .put("scopes", JsonArray.EMPTY).put("user", JsonObject.of("id", JsonValue.of(""))).put("mode", mode)
-                .build();
+                .put("scopes", JsonArray.ofStrings(statedScopes)).put("user", JsonObject.of("id", JsonValue.of("")))
+                .put("mode", mode).build();
         JsonObject request = JsonObject.builder().put("client", who).put("id", document).put("mode", mode)
                 .put("tenantId", TestServer.TENANT).putIfPresent("token", token)
                 .put("versions", JsonArray.ofStrings(List.of("^0.4.0", "^0.3.0")))
