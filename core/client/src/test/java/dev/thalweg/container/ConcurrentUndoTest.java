@@ -311,6 +311,85 @@ class ConcurrentUndoTest {
     }
 
     @Test
+    void theUndoOfAnIncrementGivesWayToARestoreThatIsUndoneAndRedone() {
+        SharedCounter counter = get(first, SharedCounter.TYPE);
+        firstUndo.track(counter);
+        int point = first.sequenceNumber();
+        counter.increment(4);
+        rig.service.settle();
+        Container restorer = rig.join(RestoreClient.of(ContainerServices.WRITER, point)).container;
+        get(restorer, SharedCounter.TYPE).increment(-4);
+        restorer.flush();
+        firstUndo.undoOperation();
+        first.flush();
+        while (counter.value() == 0) {
+            rig.service.step();
+        }
+        firstUndo.undoOperation();
+        rig.service.advance(20_000);
+        firstUndo.redoOperation();
+        rig.service.advance(20_000);
+        assertThat(get(restorer, SharedCounter.TYPE).value()).isZero();
+        assertThat(counter.value()).isZero();
+    }
+
+    @Test
+    void theUndoOfARestoreKeepsItsSideOfANeighbourWhoseRemovalWasCancelled() {
+        first.disconnect();
+        remove(first, 3, 4);
+        firstUndo.undoOperation();
+        Container adding = rig.join(RestoreClient.of(ContainerServices.WRITER, first.sequenceNumber())).container;
+        writeBetween(adding, 3, "x");
+        rig.service.settle();
+        remove(rig.join(RestoreClient.of(ContainerServices.WRITER, first.sequenceNumber())).container, 3, 4);
+        rig.service.settle();
+        first.connect();
+        reconnect();
+        assertSettlesAs("abcde");
+        firstUndo.undoOperation();
+        assertSettlesAs("abcxde");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 100", "2, 100", "1, 20000", "2, 20000"})
+    void neighboursReturnInTheirOrderIfTheEarlierRemovalIsUndoneFirst(int earlier, int millis) {
+        second.connect();
+        remove(second, earlier, earlier + 1);
+        rig.service.advance(millis);
+        remove(first, 1, 2);
+        rig.service.advance(millis);
+        secondUndo.undoOperation();
+        rig.service.advance(millis);
+        for (int round = 0; round < 3; round++) {
+            firstUndo.undoOperation();
+            assertSettlesAs("abcde");
+            if (round > 0) {
+                secondUndo.redoOperation();
+                rig.service.advance(millis);
+                secondUndo.undoOperation();
+                assertSettlesAs("abcde");
+            }
+            firstUndo.redoOperation();
+            rig.service.advance(millis);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPendingUndoMakesRoomForANeighbourThatWasRemovedEarlier(int earlier) {
+        second.connect();
+        remove(first, earlier, earlier + 1);
+        rig.service.advance(20_000);
+        remove(second, 1, 2);
+        rig.service.advance(20_000);
+        second.disconnect();
+        secondUndo.undoOperation();
+        firstUndo.undoOperation();
+        reconnect();
+        assertSettlesAs("abcde");
+    }
+
+    @Test
     void theUndoAndRedoOfANewRowNeverShowItEmpty() {
         second.runTransaction(() -> writeBetween(second, 5, "x"));
         second.flush();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Plays the scripts of the simulation with comments on fields and their events. */
 @Tag("slow")
 class ReviewSimulationTest {
-    private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", 60);
     private static final long FIRST = Long.getLong("thalweg.simulation.first", 0);
 
     @Test

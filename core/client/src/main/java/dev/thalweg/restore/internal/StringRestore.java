@@ -48,7 +48,7 @@ final class StringRestore {
             Original name = kept[i] != Alignment.NONE && wanted.isDelimiter(i) ? origins.name(i) : null;
             int replaced = name == null ? -1 : origins.kept.earlier(kept[i]);
             if (name != null && replaced >= 0 && kept[replaced] == Alignment.NONE) {
-                exchanged.put(replaced, new Original(name.removal(), name.position(), kept[i]));
+                exchanged.put(replaced, new Original(name.removal(), name.position(), kept[i], null));
             }
         }
         compare(wanted, present);

@@ -4,6 +4,8 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param exchanged -1, or the position of a delimiter of blocks that a restore has kept in the place of the original.
  *                  The inserted unit then stands for that delimiter. {@link #BEFORE} or {@link #BEHIND} if the
  *                  insertion is no copy, and was made next to the removed unit
+ * @param beside    for a copy, a neighbour of the original that another client has removed later, or null
  */
-public record Original(int removal, int position, int exchanged) {
+public record Original(int removal, int position, int exchanged, @Nullable Original beside) {
     /** The insertion was made before the unit. */
     public static final int BEFORE = -2;
     /** It was made behind the unit. */
@@ -26,17 +29,14 @@ public record Original(int removal, int position, int exchanged) {
 
     /** Returns the name in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
     public static @Nullable Original read(JsonObject insertion) {
-        for (int i = 0; i < MEMBERS.length; i++) {
+        Original found = null;
+        for (int i = MEMBERS.length - 1; i >= 0; i--) {
             if (insertion.get(MEMBERS[i]) instanceof JsonArray name && number(name, 1) >= 0) {
-                return new Original(number(name, 0), number(name, 1), i > 0 ? -1 - i : Math.max(-1, number(name, 2)));
+                found = new Original(number(name, 0), number(name, 1), i > 0 ? -1 - i : Math.max(-1, number(name, 2)),
+                        found);
             }
         }
-        return null;
-    }
-
-    /** Returns the member that has a name. */
-    public static String member(@Nullable Original name) {
-        return MEMBERS[name == null || name.isCopy() ? 0 : -1 - name.exchanged];
+        return found;
     }
 
     /** Returns whether the insertion brings the units back. */
@@ -49,11 +49,18 @@ public record Original(int removal, int position, int exchanged) {
                 && Math.abs(number.value()) < Integer.MAX_VALUE ? (int) number.value() : -1;
     }
 
-    /** Returns the value of the member, or null without a name. */
-    public static @Nullable JsonValue write(@Nullable Original name) {
-        return name == null ? null
-                : name.exchanged < 0 ? JsonArray.of(JsonValue.of(name.removal), JsonValue.of(name.position))
-                : JsonArray.of(JsonValue.of(name.removal), JsonValue.of(name.position), JsonValue.of(name.exchanged));
+    /** Adds a name, if there is one, to an encoded insertion, and returns that. */
+    public static JsonObject.Builder write(@Nullable Original name, JsonObject.Builder insertion) {
+        for (Original each = name; each != null; each = each.beside) {
+            List<JsonValue> numbers = new ArrayList<>();
+            numbers.add(JsonValue.of(each.removal));
+            numbers.add(JsonValue.of(each.position));
+            if (each.exchanged >= 0) {
+                numbers.add(JsonValue.of(each.exchanged));
+            }
+            insertion.put(MEMBERS[Math.max(0, -1 - each.exchanged)], new JsonArray(numbers));
+        }
+        return insertion;
     }
 
     /** Returns whether another name is that of the units directly behind a number of these. */

@@ -32,7 +32,7 @@ public final class Restores {
     public IntFunction<@Nullable Original> names = position -> null;
     /**
      * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
-     * otherwise 0. Except in a tree, it is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
+     * otherwise 0. It is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
      */
     public int undoes;
     /** The increment that is being undone or redone, unless the undo comes from a store. */
@@ -70,11 +70,14 @@ public final class Restores {
         return all.size();
     }
 
-    /** Returns whether the restores after a {@link #count} have together reverted the edit with a sequence number. */
+    /**
+     * Returns whether the restores after a {@link #count} have together reverted the edit with a sequence number. Undone
+     * ones count, too: their undos are sent after the pending edit that asks, and can be rejected or redone.
+     */
     public boolean haveReverted(int sequenceNumber, int count) {
         int state = Integer.MAX_VALUE;
         for (int i = all.size() - 1; i >= count && !all.get(i).isConcurrentTo(sequenceNumber); i--) {
-            if (all.get(i).to < state && !all.get(i).undone()) {
+            if (all.get(i).to < state) {
                 state = all.get(i).author.point();
             }
         }

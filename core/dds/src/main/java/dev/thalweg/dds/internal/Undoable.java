@@ -45,18 +45,16 @@ public final class Undoable {
         return false;
     }
 
-    /** Returns the sequence number of the edit, or else of the latest acknowledged one that it undoes or redoes, or 0. */
-    public int lastAcknowledged() {
+    /**
+     * Returns the value of {@link Restores#undoes} for the edit that reverts this one: its sequence number, or else that of
+     * the latest acknowledged one that it undoes or redoes.
+     */
+    public int start() {
         Undoable edit = this;
         while (edit != null && edit.sequenceNumber == Integer.MAX_VALUE) {
             edit = edit.reverted;
         }
-        return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : 0;
-    }
-
-    /** Returns the value of {@link Restores#undoes} for the edit of a string, a matrix or a counter that reverts this one. */
-    public int start() {
-        return lastAcknowledged() == 0 ? Integer.MAX_VALUE : lastAcknowledged();
+        return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : Integer.MAX_VALUE;
     }
 
     /** Called when the edit has been made, if it undoes or redoes another one. */

@@ -46,9 +46,8 @@ final class MatrixCodec {
             return JsonObject.builder().put("ops", new JsonArray(members)).put("type", GROUP);
         }
         if (edits.get(0) instanceof SequenceEdit.Insert insert) {
-            return JsonObject.builder().put("pos1", insert.position()).put("seg", segment(insert.length(), NO_HANDLE))
-                    .put("type", INSERT)
-                    .putIfPresent(Original.member(insert.original()), Original.write(insert.original()));
+            return Original.write(insert.original(), JsonObject.builder().put("pos1", insert.position())
+                    .put("seg", segment(insert.length(), NO_HANDLE)).put("type", INSERT));
         }
         SequenceEdit.Remove remove = (SequenceEdit.Remove) edits.get(0);
         return JsonObject.builder().put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);

@@ -46,9 +46,8 @@ final class StringCodec {
     static JsonValue write(SequenceEdit edit) {
         JsonObject.Builder json = JsonObject.builder();
         switch (edit) {
-            case SequenceEdit.Insert insert -> json.put("pos1", insert.position())
-                    .put("seg", segment(insert.content(), insert.properties())).put("type", INSERT)
-                    .putIfPresent(Original.member(insert.original()), Original.write(insert.original()));
+            case SequenceEdit.Insert insert -> Original.write(insert.original(), json.put("pos1", insert.position())
+                    .put("seg", segment(insert.content(), insert.properties())).put("type", INSERT));
             case SequenceEdit.Remove remove ->
                     json.put("pos1", remove.start()).put("pos2", remove.end()).put("type", REMOVE);
             case SequenceEdit.Annotate annotate -> {

@@ -199,7 +199,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
         Undoable undoable = commit.undoable;
         Restores restores = ChannelDriver.restores(this);
-        restores.undoing(undoable == null ? 0 : undoable.lastAcknowledged(),
+        restores.undoing(undoable == null ? 0 : undoable.start(),
                 () -> commit(editor -> editor.revert(commit), kind, undoable, done));
     }
 

@@ -39,6 +39,8 @@ public final class Copies {
                 && run.insertion.sequenceNumber < sequenceNumber) {
             register(run, key(sequenceNumber, RunTree.before(run, View.at(sequenceNumber - 1))));
         }
+        noteBeside(run, sequenceNumber, false);
+        noteBeside(run, sequenceNumber, true);
         for (; left != null && isNew(left) && (left.neighbour == null || left.follows);
                 left = RunTree.nearest(left, Item.SHOWN, false)) {
             setNeighbour(left, run, false);
@@ -47,6 +49,16 @@ public final class Copies {
                 right = RunTree.adjacent(right, true)) {
             last = lastUnit(last);
             setNeighbour(right, last, true);
+        }
+    }
+
+    /* The other client may have forgotten the adjacent tombstones, so their copies must tell it on which side they are. */
+    private static void noteBeside(Run run, int sequenceNumber, boolean forward) {
+        for (Run each = run; run.removedByOthers && (each = RunTree.adjacent(each, forward)) != null
+                && each.shown == 0 && each.tags != null && each.beside == null;) {
+            each.beside = new Original(sequenceNumber,
+                    RunTree.before(run, View.at(sequenceNumber - 1)) + (forward ? run.length - 1 : 0),
+                    forward ? Original.BEHIND : Original.BEFORE, null);
         }
     }
 
@@ -82,10 +94,9 @@ public final class Copies {
     Original name(@Nullable Run tombstone, int limit, int before) {
         Stamp removal = tombstone == null ? null : tombstone.firstRemoval();
         if (tombstone == null || removal == null || !removal.pending() || removal.order >= limit) {
-            Long key = tombstone == null ? null : tombstone.name;
             // Until the reconciliation, the copy of another client can be between a pending one and its original.
-            return key != null ? new Original((int) (key >> 32), key.intValue(), -1)
-                    : tombstone == null ? null : name(tombstone.original, limit, before);
+            return tombstone == null ? null : tombstone.name == null ? name(tombstone.original, limit, before)
+                    : original(tombstone.name, -1, tombstone.beside);
         }
         int distance = before;
         Iterator<Stamp> older = sequence.pending.descendingIterator();
@@ -97,15 +108,18 @@ public final class Copies {
                 break;
             }
         }
-        return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1);
+        return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1, tombstone.beside);
     }
 
     /** Returns the name of the tombstone next to which a pending run was inserted, or null. */
     @Nullable
     Original neighbour(Run run) {
         Long key = run.neighbour != null && run.hasRemovedNeighbour() ? run.neighbour.name : null;
-        return key == null ? null
-                : new Original((int) (key >> 32), key.intValue(), run.follows ? Original.BEHIND : Original.BEFORE);
+        return key == null ? null : original(key, run.follows ? Original.BEHIND : Original.BEFORE, null);
+    }
+
+    private static Original original(long key, int exchanged, @Nullable Original beside) {
+        return new Original((int) (key >> 32), (int) key, exchanged, beside);
     }
 
     /**
@@ -124,8 +138,12 @@ public final class Copies {
         } else if (insert.original() == null && left != null && left.neighbour != null && left.neighbour.copy == null) {
             setNeighbour(run, left.neighbour, left.follows);
         }
-        if (insert.original() != null) {
-            link(run.insertion, insert.original());
+        Original name = insert.original();
+        if (name != null && name.beside() != null && view != null && run.neighbour == null) {
+            link(run.insertion, name.beside());
+        }
+        if (name != null) {
+            link(run.insertion, name);
         }
         changed |= view != null && run.neighbour != null && !sequence.pending.isEmpty();
     }

@@ -28,6 +28,10 @@ public final class Reordering {
 
     /* In the order of the original. */
     private final List<Block> blocks = new ArrayList<>();
+    /* Whether the order differs at all. */
+    private boolean differs;
+    /* The number of edits so far. */
+    private int count;
 
     private Reordering() {}
 
@@ -53,6 +57,7 @@ public final class Reordering {
                 }
                 Block part = available.get(next[i % 2]);
                 int length = Math.min(rest, part.length);
+                reordering.differs |= part.rank < reordering.blocks.get(reordering.blocks.size() - 1).rank;
                 reordering.blocks.add(new Block(part.rank, length));
                 rest -= length;
                 part.length -= length;
@@ -93,13 +98,18 @@ public final class Reordering {
     public List<SequenceEdit> apply(List<SequenceEdit> edits) {
         List<SequenceEdit> converted = new ArrayList<>();
         for (SequenceEdit edit : edits) {
-            switch (edit) {
-                case SequenceEdit.Insert insert -> converted.add(insert(insert));
-                case SequenceEdit.Remove remove -> range(remove.start(), remove.end(), null, converted);
-                case SequenceEdit.Annotate annotate -> range(annotate.start(), annotate.end(), annotate, converted);
-                case SequenceEdit.Obliterate cut -> range(cut.first() + (cut.withFirst() ? 0 : 1),
-                        cut.last() + (cut.withLast() ? 1 : 0), null, converted);
+            if (!differs && !(edit instanceof SequenceEdit.Insert)) {
+                converted.add(edit);
+            } else {
+                switch (edit) {
+                    case SequenceEdit.Insert insert -> converted.add(insert(insert));
+                    case SequenceEdit.Remove remove -> range(remove.start(), remove.end(), null, converted);
+                    case SequenceEdit.Annotate annotate -> range(annotate.start(), annotate.end(), annotate, converted);
+                    case SequenceEdit.Obliterate cut -> range(cut.first() + (cut.withFirst() ? 0 : 1),
+                            cut.last() + (cut.withLast() ? 1 : 0), null, converted);
+                }
             }
+            count++;
         }
         return converted;
     }
@@ -113,7 +123,8 @@ public final class Reordering {
         }
         blocks.get(index).length += insert.length();
         Original name = insert.original();
-        return insert.at(start(index) + offset, name != null && name.removal() > 0 ? name : null);
+        // The name of a pending removal counts edits and positions, so that removal must have been passed on unchanged.
+        return insert.at(start(index) + offset, name != null && name.removal() >= (differs ? 0 : -count) ? name : null);
     }
 
     /* Adds an annotation, or without one a removal, for each block that has units of a range. */

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ public final class Run extends Item {
     Run neighbour;
     /** Whether it was inserted behind that neighbour, which is a single unit then. */
     boolean follows;
+    /** For a tombstone that this client can bring back: see {@link Original#beside}. */
+    @Nullable
+    Original beside;
     /** Its key in {@link RunTree#named}. */
     @Nullable
     Long name;
@@ -113,7 +117,9 @@ public final class Run extends Item {
 
     /** Returns whether it belongs before a tombstone, by its {@link #neighbour}. That must be in the tree. */
     boolean belongsBefore(Run tombstone) {
-        return neighbour != null && RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1);
+        // A copy of the neighbour stands before it, and may have been removed again.
+        return neighbour != null
+                && (neighbour.newest() == tombstone ? !follows : RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1));
     }
 
     /** Returns whether its {@link #neighbour} may still return. */
@@ -180,6 +186,7 @@ public final class Run extends Item {
         rest.overtaken = overtaken;
         rest.neighbour = neighbour;
         rest.follows = follows;
+        rest.beside = beside;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

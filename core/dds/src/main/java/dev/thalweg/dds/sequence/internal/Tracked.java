@@ -69,14 +69,23 @@ public final class Tracked extends RunSet {
     void findGap(List<Run> runs) {
         if (!runs.isEmpty() && !(edit instanceof SequenceEdit.Annotate)) {
             Run nearest = runs.get(behind ? runs.size() - 1 : 0);
-            setGap(RunTree.shownBefore(nearest) + (behind ? nearest.shown : 0), null);
+            int position = RunTree.shownBefore(nearest) + (behind ? nearest.shown : 0);
+            Anchor anchor = setGap(position, null);
+            // A pending removal and its copy may yet cancel out, and they can be on different sides of the gap.
+            Run live = RunTree.nearest(nearest, Item.LIVE, behind);
+            Run original = anchor.run == null ? null : anchor.run.original;
+            if (live != null && (RunTree.shownBefore(live) == position || original != null && original.live > 0)) {
+                anchor.release();
+                anchor.moveOn(live);
+            }
         }
     }
 
-    private void setGap(int position, @Nullable View view) {
+    private Anchor setGap(int position, @Nullable View view) {
         releaseGap();
         gap = sequence.positions().gapAnchor(position, view, behind);
         gap.waits = true;
+        return gap;
     }
 
     private void releaseGap() {

@@ -75,6 +75,11 @@ public final class Commit {
         this.reference = reference;
     }
 
+    /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */
+    boolean undoesSequenced() {
+        return undoes > 0 && undoes < NEVER;
+    }
+
     /** Returns whether it was taken back before it was sequenced. */
     public boolean rolledBack() {
         return rolledBack;

@@ -41,7 +41,7 @@ final class Counterparts {
     boolean apply() {
         Set<Node> edited = new HashSet<>();
         for (Commit commit : timeline.pending) {
-            for (Step step : commit.undoes > 0 ? List.<Step>of() : steps(commit)) {
+            for (Step step : commit.undoesSequenced() ? List.<Step>of() : steps(commit)) {
                 for (Node node = step.target == null ? step.node : step.target.owner; node != null
                         && counterpart(node) == null && edited.add(node);) {
                     node = node.above();
@@ -49,8 +49,8 @@ final class Counterparts {
             }
         }
         for (Commit commit : timeline.pending) {
-            boolean repeated = commit.undoes > 0 && restores.haveReverted(commit.undoes, commit.restores);
-            for (Step step : commit.undoes > 0 ? steps(commit) : List.<Step>of()) {
+            boolean repeated = commit.undoesSequenced() && restores.haveReverted(commit.undoes, commit.restores);
+            for (Step step : commit.undoesSequenced() ? steps(commit) : List.<Step>of()) {
                 Node node = step.node;
                 if (node == null || step.target == null || !node.exists() || forest.inDocument(node)) {
                     continue;
@@ -99,7 +99,7 @@ final class Counterparts {
         List<Node> required = change.required;
         change.required = List.of();
         required.forEach(node -> change.require(Objects.requireNonNullElse(counterpart(node), node)));
-        changed |= change.steps.removeIf(step -> commit.undoes > 0 && dropped.contains(step.node));
+        changed |= change.steps.removeIf(step -> commit.undoesSequenced() && dropped.contains(step.node));
         for (int i = 0; i < change.steps.size(); i++) {
             Step step = change.steps.get(i);
             Node node = step.kind == Step.SET && step.node != null && step.node.value() != null ? null
