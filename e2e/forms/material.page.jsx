@@ -1,6 +1,7 @@
 // Fields of FormsIT in the components of Angular Material.
 import "@angular/compiler";
 import { Component, provideZonelessChangeDetection } from "@angular/core";
+import { MatAutocompleteModule } from "@angular/material/autocomplete";
 import { MatCheckboxModule } from "@angular/material/checkbox";
 import { MatInputModule } from "@angular/material/input";
 import { MatSelectModule } from "@angular/material/select";
@@ -20,7 +21,7 @@ class Order {
 
 await bootstrapApplication(Component({
     selector: "main",
-    imports: [MatCheckboxModule, MatInputModule, MatSelectModule, ThalwegField],
+    imports: [MatAutocompleteModule, MatCheckboxModule, MatInputModule, MatSelectModule, ThalwegField],
     template: `
         <mat-form-field>
             <mat-label>Budget</mat-label>
@@ -35,6 +36,17 @@ await bootstrapApplication(Component({
                 <mat-option value="CARD">Card</mat-option>
                 <mat-option value="INVOICE">Invoice</mat-option>
             </mat-select>
+        </mat-form-field>
+        <mat-form-field>
+            <mat-label>City</mat-label>
+            <input matInput [matAutocomplete]="cities" [thalwegField]="{ container, value: order, name: 'address.city' }">
+            <mat-autocomplete #cities><mat-option value="Bern">Bern</mat-option></mat-autocomplete>
+        </mat-form-field>
+        <mat-form-field>
+            <mat-label>Count</mat-label>
+            <input matInput [thalwegField]="{ container, value: order.lines[0], name: 'count' }" #count="thalwegField">
+            <button matSuffix id="clear" (click)="count.viewToModelUpdate(null); count.valueAccessor.writeValue('')">Clear</button>
+            <mat-error>{{ count.error() }}</mat-error>
         </mat-form-field>
         <p id="status">{{ status().unsaved ? "saving" : status().connectionState }}</p>`,
 })(Order), { providers: [provideZonelessChangeDetection()] });

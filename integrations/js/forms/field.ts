@@ -128,7 +128,7 @@ export abstract class Field {
     protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
         if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
             this.commit();
-        } else if (key === "Escape" && !isComposing) {
+        } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
             this.discard();
         }
     }

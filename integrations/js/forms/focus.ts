@@ -1,5 +1,7 @@
 // Tells whether the user has left a control, or the page has only moved it or lost the focus itself.
 
+const EXPANDED = '[aria-expanded="true"], [role="combobox"][aria-expanded="true"] *';
+
 /** Returns the element with the focus, also inside shadow trees. */
 export function activeElement(page: Document | undefined = globalThis.document): HTMLElement | undefined {
     let active = page?.activeElement;
@@ -29,11 +31,15 @@ function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): 
 export class Visit {
     readonly #observer = new MutationObserver((records) => this.#check(records));
     readonly #ended = new AbortController();
+    /** Whether the control showed a popup, such as a list of suggestions, when the latest key was pressed. */
+    expanded = false;
 
     /** @param left is called once, when the user has left the control */
     constructor(readonly element: HTMLElement, private readonly left: () => void) {
         // Some browsers take the focus from a moved element without an event.
         this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
+        // The control's own listener may close the popup.
+        element.addEventListener("keydown", () => (this.expanded = element.matches(EXPANDED)), { ...this.signalled, capture: true });
         element.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
             if (relatedTarget || !isTrusted) {
                 this.#leave();

@@ -68,9 +68,18 @@ class ValueField extends Field {
         if (control) {
             this.enter(control);
             this.type();
+        } else if (this.#isInvalidText(value)) {
+            // A button that clears an input, or Enter in a combobox, passes a text that the user can go on to correct.
+            this.type();
+            this.commit();
         } else {
             this.choose((slot) => parseValue(value, undefined, slot));
         }
+    }
+
+    #isInvalidText(value: unknown): boolean {
+        const slot = this.slot();
+        return slot !== undefined && (value == null || typeof value === "string") && "problem" in parseValue(value, undefined, slot);
     }
 
     protected override parse(slot: Slot): Parsed | undefined {

@@ -492,6 +492,39 @@ class FormsIT {
     }
 
     @Test
+    void escapeClosesSuggestionsBeforeItDiscards() throws IOException {
+        Page ada = open("material", "Ada", Scopes.ALL);
+        Locator city = ada.locator("input[role=combobox]");
+        type(city, "Ber");
+        assertThat(city).hasAttribute("aria-expanded", "true");
+        city.press("Escape");
+        assertThat(city).hasAttribute("aria-expanded", "false");
+        city.press("Enter");
+        awaitStored(order -> order.address().city(), "Ber");
+
+        type(city, "Bonn");
+        assertThat(city).hasAttribute("aria-expanded", "true");
+        city.press("Escape");
+        assertThat(city).hasAttribute("aria-expanded", "false");
+        city.press("Escape");
+        assertThat(city).hasValue("Ber");
+    }
+
+    @Test
+    void aRequiredFieldStaysEmptyWhenAButtonClearsIt() throws IOException {
+        Page ada = open("material", "Ada", Scopes.ALL);
+        Locator count = ada.getByLabel("Count");
+        ada.locator("#clear").click();
+        assertThat(ada.locator("mat-error")).hasText("Enter a value.");
+        assertThat(ada.locator("#status")).hasText("saving");
+        assertThat(count).hasValue("");
+        count.pressSequentially("5");
+        count.press("Enter");
+        awaitStored(order -> order.lines().getFirst().count(), 5);
+        assertThat(ada.locator("#status")).hasText("connected");
+    }
+
+    @Test
     void buttonsSetFieldsOfAValidForm() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate("""
