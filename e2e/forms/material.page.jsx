@@ -48,5 +48,11 @@ await bootstrapApplication(Component({
             <button matSuffix id="clear" (click)="count.viewToModelUpdate(null); count.valueAccessor.writeValue('')">Clear</button>
             <mat-error>{{ count.error() }}</mat-error>
         </mat-form-field>
+        <mat-form-field>
+            <mat-label>Title</mat-label>
+            <input matInput [matAutocomplete]="titles" [thalwegField]="{ container, value: order, name: 'title' }">
+            <mat-autocomplete #titles requireSelection><mat-option value="Nails">Nails</mat-option></mat-autocomplete>
+        </mat-form-field>
+        <p id="returned">{{ status().returnedValues?.[0]?.text }}</p>
         <p id="status">{{ status().unsaved ? "saving" : status().connectionState }}</p>`,
 })(Order), { providers: [provideZonelessChangeDetection()] });

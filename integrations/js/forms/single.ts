@@ -34,6 +34,9 @@ class ValueField extends Field {
     editors: readonly string[] = [];
     error = "";
     #shown = "";
+    /* Ends the wait for a text that the component has not passed on. */
+    #endWait: (() => void) | undefined;
+    #waitTimer: ReturnType<typeof setTimeout> | undefined;
 
     constructor(scope: Scope, name: string, private readonly changed: () => void) {
         super(scope, name);
@@ -58,8 +61,33 @@ class ValueField extends Field {
         const visit = super.enter(element);
         if (visit) {
             element.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
+            if (isTyping(element)) {
+                element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
+                visit.signalled.signal?.addEventListener("abort", () => this.#waitFor(""));
+            }
         }
         return visit;
+    }
+
+    /*
+     * Date pickers and inputs for chips pass a text on only when it is finished. Others call `set` during the event. Until then the
+     * status must not change, because a framework that renders would put the previous text back.
+     */
+    #awaitText(control: Control): void {
+        clearTimeout(this.#waitTimer);
+        this.#waitTimer = setTimeout(() => this.#waitFor(control.value));
+    }
+
+    #waitFor(text: string): void {
+        clearTimeout(this.#waitTimer);
+        const previous = this.#endWait;
+        this.#endWait = text.trim() === "" ? undefined : this.scope.page.unsaved.wait({ name: this.name, text });
+        previous?.();
+    }
+
+    override discard(): void {
+        super.discard();
+        this.#waitFor("");
     }
 
     set(value: unknown): void {
@@ -75,6 +103,7 @@ class ValueField extends Field {
         } else {
             this.choose((slot) => parseValue(value, undefined, slot));
         }
+        this.#waitFor("");
     }
 
     #isInvalidText(value: unknown): boolean {

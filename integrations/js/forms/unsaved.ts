@@ -20,7 +20,7 @@ const interrupted = new Map<Interrupted, { readonly owner: Unsaved; readonly wri
 /** The unsaved values of one container. */
 export class Unsaved {
     readonly #typed = new Set<Field>();
-    /* The values of buttons that wait for the service. */
+    /* The values of buttons that wait for the service, and texts that a component has yet to pass on. */
     readonly #waiting = new Set<Kept>();
     readonly #returned = new Map<Kept, ReturnedValue>();
     #list: readonly ReturnedValue[] = [];

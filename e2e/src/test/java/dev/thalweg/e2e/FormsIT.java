@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.dds.Handle;
@@ -494,7 +495,7 @@ class FormsIT {
     @Test
     void escapeClosesSuggestionsBeforeItDiscards() throws IOException {
         Page ada = open("material", "Ada", Scopes.ALL);
-        Locator city = ada.locator("input[role=combobox]");
+        Locator city = ada.locator("input[role=combobox]").first();
         type(city, "Ber");
         assertThat(city).hasAttribute("aria-expanded", "true");
         city.press("Escape");
@@ -508,6 +509,26 @@ class FormsIT {
         assertThat(city).hasAttribute("aria-expanded", "false");
         city.press("Escape");
         assertThat(city).hasValue("Ber");
+    }
+
+    @Test
+    void textThatAComponentHoldsBackIsUnsaved() throws IOException {
+        Page ada = open("material", "Ada", Scopes.ALL);
+        Locator title = ada.locator("input[role=combobox]").last();
+        type(title, "Na");
+        assertThat(ada.locator("#status")).hasText("saving");
+        ada.locator("mat-option").click();
+        awaitStored(Order::title, "Nails");
+        assertThat(ada.locator("#status")).hasText("connected");
+
+        type(title, "Scr");
+        title.press("Tab");
+        assertThat(ada.locator("#status")).hasText("connected");
+
+        type(title, "Screws");
+        ada.onDialog(Dialog::accept);
+        ada.reload();
+        assertThat(ada.locator("#returned")).hasText("Screws");
     }
 
     @Test
