@@ -4,9 +4,12 @@
 // a reload never meet an image without bytes.
 
 import { DOMSerializer, type Attrs, type Node, type NodeType, type Schema, type Slice } from "prosemirror-model";
-import { Plugin, PluginKey, TextSelection, type Command, type Transaction } from "prosemirror-state";
+import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { insertPoint } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
+import { uploadsOf, type Uploads } from "../internal/uploads.js";
+import { key as collaborationKey } from "../prosemirror/connection.js";
+import { isRemote } from "../prosemirror/index.js";
 import type { Container } from "../thalweg.js";
 import { Display, handleOf, isAttachment } from "./display.js";
 import { fromDataUrl, imageType, toDataUrl } from "./files.js";
@@ -20,15 +23,24 @@ export interface ImageOptions {
     readonly onError?: ((error: Error) => void) | undefined;
 }
 
+/** One paste, drop or choice of images. */
+interface Action {
+    /** Whether it has also changed the text. */
+    edited: boolean;
+}
+
 /** An image that is not in the text yet. */
 interface Upload {
     readonly file: Blob;
     readonly attrs: Attrs;
+    readonly action: Action;
 }
 
 interface Waiting {
     readonly upload: Upload;
     readonly position: number;
+    /** The document before the user's next edit, if there was one. */
+    readonly before?: Node | undefined;
 }
 
 /** What a transaction does to the waiting images. Each position is that after a number of its steps. */
@@ -42,6 +54,8 @@ interface Change {
 const key = new PluginKey<readonly Waiting[]>("thalwegImages");
 /* In copied HTML, it has the path of an image whose `src` has the bytes. */
 const PATH = "data-thalweg-attachment";
+/* A file without a type may be an image, too. */
+const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif))?$/;
 /* The attachments that each document is known to name, although their bytes may not have arrived. */
 const named = new WeakMap<Container, Set<string>>();
 
@@ -51,6 +65,11 @@ function imageNode(schema: Schema): NodeType {
         throw Object.assign(new RangeError("the schema must have a node named image, with the attribute src and without content"), { code: "argument" });
     }
     return type;
+}
+
+/* An action with images is an undo step of its own, however fast the user types around it. */
+function endUndoStep(state: EditorState): void {
+    collaborationKey.getState(state)?.connection()?.binding.stopCapturing();
 }
 
 function add(tr: Transaction, upload: Upload, position: number): Transaction {
@@ -86,12 +105,17 @@ export function insertImages(files: Iterable<Blob>, position?: number): Command 
     // The list of an input element becomes empty when that is reset.
     const all = [...files];
     return (state, dispatch, view) => {
-        if (all.length === 0 || !key.getState(state) || view?.editable === false) {
+        const uploads = uploadsOf(state);
+        if (all.length === 0 || !uploads || view?.editable === false) {
             return false;
         }
         if (dispatch) {
-            const tr = position === undefined ? state.tr.deleteSelection() : state.tr;
-            all.forEach((file) => add(tr, { file, attrs: {} }, position ?? tr.selection.to));
+            endUndoStep(state);
+            // Files that will be refused replace nothing.
+            const replaces = position === undefined && all.some(({ size, type }) => size <= uploads.maxBytes && IMAGE_TYPE.test(type));
+            const tr = replaces ? state.tr.deleteSelection() : state.tr;
+            const action = { edited: tr.docChanged };
+            all.forEach((file) => add(tr, { file, attrs: {}, action }, position ?? tr.selection.to));
             dispatch(tr);
         }
         return true;
@@ -126,6 +150,7 @@ export function attachedImages(options: ImageOptions): Plugin {
     /* The files of the HTML that is being pasted, by the address that stands for each until the end of the transaction. */
     const pasted = new Map<string, Blob>();
     const started = new WeakSet<Upload>();
+    const undone = new WeakSet<Action>();
     let queue = Promise.resolve();
     let current: { readonly view: EditorView; readonly display: Display } | undefined;
 
@@ -164,9 +189,31 @@ export function attachedImages(options: ImageOptions): Plugin {
                 throw new Error("the editor does not accept it at this place");
             }
         } catch (error) {
-            current?.view.dispatch(current.view.state.tr.setMeta(key, { ended }));
-            report(ended.file, error as Error);
+            if (!undone.has(ended.action)) {
+                end(ended);
+                report(ended.file, error as Error);
+            }
         }
+    }
+
+    function end(ended: Upload): void {
+        current?.view.dispatch(current.view.state.tr.setMeta(key, { ended }));
+    }
+
+    function undo(dryRun: boolean): boolean {
+        const state = current?.view.state;
+        const waiting = state && key.getState(state) || [];
+        const last = waiting.at(-1);
+        // Later edits are undone first.
+        if (!last || last.before?.eq(state!.doc) === false) {
+            return false;
+        }
+        const { action } = last.upload;
+        if (!dryRun) {
+            undone.add(action);
+            waiting.filter((each) => each.upload.action === action).forEach((each) => end(each.upload));
+        }
+        return !action.edited;
     }
 
     function replaceSource(image: Element): void {
@@ -205,31 +252,38 @@ export function attachedImages(options: ImageOptions): Plugin {
 
     return new Plugin<readonly Waiting[]>({
         key,
+        thalwegUploads: { maxBytes, undo } satisfies Uploads,
         state: {
             init: () => [],
             apply(tr, value) {
                 const { added = [], ended, behind } = (tr.getMeta(key) ?? {}) as Change;
                 const place = value.find((each) => each.upload === ended)?.position;
+                const before = tr.docChanged && !ended && !isRemote(tr) && !tr.getMeta("appendedTransaction") ? tr.before : undefined;
                 // What is typed at the place of an image follows it, and so does the next image.
                 return [
-                    ...value.filter((each) => each.upload !== ended)
-                        .map((each) => ({ ...each, position: (each.position === place ? behind : undefined) ?? tr.mapping.map(each.position, -1) })),
+                    ...value.filter((each) => each.upload !== ended).map((each) => ({
+                        upload: each.upload,
+                        position: (each.position === place ? behind : undefined) ?? tr.mapping.map(each.position, -1),
+                        before: each.before ?? before,
+                    })),
                     ...added.map((each) => ({ upload: each.upload, position: tr.mapping.slice(each.steps).map(each.position, -1) })),
                 ];
             },
         },
-        appendTransaction(_, __, state) {
+        appendTransaction(_, previous, state) {
             if (pasted.size === 0) {
                 return null;
             }
             const { tr } = state;
+            const action = { edited: false };
             state.doc.descendants(({ attrs, nodeSize }, position) => {
                 const file = pasted.get(attrs["src"] as string);
                 if (file) {
                     const at = tr.mapping.map(position);
-                    add(tr.delete(at, at + nodeSize), { file, attrs }, at);
+                    add(tr.delete(at, at + nodeSize), { file, attrs, action }, at);
                 }
             });
+            action.edited = !tr.doc.eq(previous.doc);
             return tr.docChanged ? tr : null;
         },
         props: {
@@ -243,6 +297,9 @@ export function attachedImages(options: ImageOptions): Plugin {
                 // The content of a template loads nothing and runs nothing, and may begin with a row of a table.
                 const template = Object.assign(view.dom.ownerDocument.createElement("template"), { innerHTML: html });
                 template.content.querySelectorAll("img").forEach(replaceSource);
+                if (pasted.size > 0) {
+                    endUndoStep(view.state);
+                }
                 return template.innerHTML;
             },
             handlePaste: (view, { clipboardData }, slice) => insertImages(imageFiles(clipboardData, slice))(view.state, view.dispatch, view),
@@ -266,6 +323,8 @@ export function attachedImages(options: ImageOptions): Plugin {
                     for (const each of key.getState(view.state) ?? []) {
                         if (!started.has(each.upload)) {
                             started.add(each.upload);
+                            // The binding may write the action's edit after this update.
+                            queueMicrotask(() => endUndoStep(view.state));
                             queue = queue.then(() => complete(each.upload));
                         }
                     }

@@ -6,6 +6,7 @@ import { DecorationSet, type EditorView } from "prosemirror-view";
 import { collaborativeText, initializeText, readOnlyCheck, type BindingOptions, type Text } from "../internal/binding.js";
 import { Policy, type ContentOptions } from "../internal/safe.js";
 import { suggesters } from "../internal/suggested.js";
+import { uploadsOf } from "../internal/uploads.js";
 import type { Suggestions } from "../suggestions/index.js";
 import { acceptedOf, baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
@@ -134,7 +135,7 @@ function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
 /** Undoes this user's last step. What others have written stays. */
 export const undo: Command = (state, dispatch) => {
     const binding = key.getState(state)?.connection()?.binding;
-    return binding !== undefined && (dispatch ? binding.undo() : binding.canUndo);
+    return binding !== undefined && (uploadsOf(state)?.undo(!dispatch) || (dispatch ? binding.undo() : binding.canUndo));
 };
 
 /** Redoes the step that was undone last. */

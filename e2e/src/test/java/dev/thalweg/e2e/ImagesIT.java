@@ -233,6 +233,47 @@ class ImagesIT {
         assertThat(errors(ada)).containsExactly("image.png was not added: the editor was closed");
     }
 
+    @Test
+    void undoCancelsAnUploadAndARefusedFileKeepsTheSelection() throws IOException {
+        Page ada = visit();
+        open(ada, "notes", "Ada", Map.of());
+        press(ada, "O", "n", "e");
+        ada.evaluate("async () => (holdUploads(), navigator.clipboard.write("
+                + "[new ClipboardItem({ 'image/png': await picture(61) })]))");
+        press(ada, "ControlOrMeta+v");
+        await("One...", ada);
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        // Later edits are undone first, and replaced words come back.
+        ada.evaluate("() => editor.commands.setTextSelection({ from: 1, to: 3 })");
+        choose(ada, png(62), png(63));
+        await("......e", ada);
+        ada.evaluate("() => editor.commands.setTextSelection(2)");
+        press(ada, "x");
+        await("......ex", ada);
+        press(ada, "ControlOrMeta+z");
+        await("......e", ada);
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        ada.evaluate("""
+                async () => editor.view.pasteHTML(
+                    `<p>Two</p><img src="data:image/png;base64,${(await (await picture(64)).bytes()).toBase64()}">`)""");
+        ada.locator("progress").waitFor();
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        ada.evaluate("() => (release(), editor.commands.setTextSelection({ from: 1, to: 4 }))");
+        choose(ada, new FilePayload("plan.pdf", "application/pdf", "%PDF".getBytes(UTF_8)),
+                new FilePayload("large.png", "image/png", new byte[100_001]));
+        // Uploads end in their order, so the cancelled ones are over by then.
+        ada.waitForFunction("errors.length >= 2");
+        assertThat(errors(ada)).hasSize(2).first().asString().startsWith("plan.pdf");
+        await("One", ada);
+        assertThat(attachments(ada, "notes")).isEmpty();
+    }
+
     private Page visit() {
         return browser.visit(pages.address("/images.html"),
                 new Browser.NewContextOptions().setPermissions(List.of("clipboard-read", "clipboard-write")));
