@@ -1,8 +1,8 @@
 // Two editors and two reviewers work on one text in Tiptap at random. It runs in jsdom and in browsers.
 import { Editor } from "@tiptap/core";
 import { TableKit } from "@tiptap/extension-table";
-import { TextSelection } from "@tiptap/pm/state";
-import { __pastedCells, cellAround, CellSelection, inSameTable, isInTable, nextCell } from "@tiptap/pm/tables";
+import { EditorState, TextSelection } from "@tiptap/pm/state";
+import { __pastedCells, cellAround, CellSelection, fixTables, handlePaste as pasteCells, inSameTable, isInTable, nextCell } from "@tiptap/pm/tables";
 import StarterKit from "@tiptap/starter-kit";
 import { SharedString, ThalwegClient } from "thalweg/full";
 import { isRemote, readDocument, toTextPosition } from "thalweg/prosemirror";
@@ -44,6 +44,18 @@ export async function deliver(service, users) {
 }
 
 const selectedIn = ({ doc, selection }) => selection.ranges.flatMap(({ $from, $to }) => lettersIn(doc.textBetween($from.pos, $to.pos)));
+
+/* prosemirror-tables throws for some merged cells. This tries the paste in a valid table, without any of Thalweg's code. */
+function canPasteCells({ doc, selection }, slice) {
+    const state = EditorState.create({ doc, selection });
+    try {
+        pasteCells({ state, dispatch() {} }, undefined, slice);
+        return true;
+    } catch (error) {
+        check(fixTables(state) === undefined, `the table is invalid: ${error.message}`);
+        return false;
+    }
+}
 
 function decision(user, ids, accept) {
     user.suggestions[accept ? "accept" : "decline"](ids);
@@ -142,8 +154,7 @@ class Session {
             map.forEach((from, to) => overwritten.push(...lettersIn(tr.docs[i].textBetween(from, to)))));
         const handlePaste = (view, _, slice) => {
             const cells = isInTable(view.state) && __pastedCells(slice);
-            if (cells && cells.rows.some(({ content }) => content.some(({ attrs }) => attrs.rowspan > 1))) {
-                // prosemirror-tables throws when it selects such cells after pasting them into a table.
+            if (cells && !canPasteCells(view.state, slice)) {
                 view.dispatch(view.state.tr.setSelection(TextSelection.atEnd(view.state.doc)));
             } else if (cells) {
                 editor.on("beforeTransaction", record);
