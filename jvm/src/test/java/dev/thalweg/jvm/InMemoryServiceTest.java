@@ -184,7 +184,7 @@ class InMemoryServiceTest {
         poll.edit(counter -> counter.increment(1));
         CompletableFuture<Void> synced = poll.synced();
         get(deferred).discard();
-        assertThatThrownBy(() -> get(synced)).hasMessageContaining("the voters are unknown");
+        assertThatThrownBy(() -> get(synced)).hasMessageEndingWith("The edit could not be checked");
         assertThat(votes(poll)).isZero();
     }
 

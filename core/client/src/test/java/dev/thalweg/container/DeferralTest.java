@@ -41,7 +41,7 @@ class DeferralTest {
         rig.service.advance(60_000);
         assertThat(reports).hasSizeGreaterThan(2);
         assertThat(latest().attempts()).isEqualTo(reports.size());
-        assertThat(latest().reason()).contains("no directory of tags");
+        assertThat(latest().reason()).isEqualTo("The edit could not be checked");
         assertThat(latest().edits()).hasSize(1);
         List<@Nullable DeferredEdit> late = new ArrayList<>();
         ada.container.onDeferredEdit(late::add);
@@ -59,7 +59,7 @@ class DeferralTest {
         latest().discard();
         rig.service.settle();
         assertThat(text(ada.container).getText()).isEqualTo("one two").isEqualTo(text(bob.container).getText());
-        assertThat(ada.rejected).singleElement().extracting(RejectedEdit::reason).asString().contains("of tags");
+        assertThat(ada.rejected).extracting(RejectedEdit::reason).containsExactly("The edit could not be checked");
         assertThat(ada.rejected.getFirst().code()).isEqualTo("discarded");
         assertThat(reports.getLast()).isNull();
         assertThat(ada.container.dirty()).isFalse();
