@@ -30,7 +30,7 @@ const result = await duplicate(ada, "template", schema, {
         parts.steps.viewWith(configuration).root.insertAtEnd("Repair");
     },
 });
-assert.deepEqual(result, { id: "report", retained: [`comments: the thread ${orphaned} quotes removed text`] });
+assert.deepEqual(result, { id: "report", retained: [`comments: the thread ${orphaned} may quote removed text`] });
 const report = await ada.openExisting("report", schema);
 const parts = report.initialObjects;
 assert.equal(parts.text.getText(), "Cause: unknown.");

@@ -28,7 +28,7 @@ final class RetainedContent {
                     if (map.get(key) instanceof JsonObject comment && StoredComments.isComment(comment)
                             && !hasQuotation(container, comment)) {
                         lines.add(name(channel) + ": the thread " + key.substring(0, Math.max(0, key.indexOf('/')))
-                                + " quotes removed text");
+                                + " may quote removed text");
                     }
                 }
             } else if (kernel != null && kernel.removedEntries() > 0) {

@@ -136,7 +136,7 @@ class DuplicateTest {
             copy.comments.delete(threads.get(2));
             copy.text.removeText(5, 27);
         }));
-        assertThat(result.retained()).containsExactly("comments: the thread " + threads.get(1) + " quotes removed text");
+        assertThat(result.retained()).containsExactly("comments: the thread " + threads.get(1) + " may quote removed text");
         assertThat(stored("review-2")).contains("otter-52", "About 5").doesNotContain("secret", "About 12", "around");
 
         try (ThalwegClient ben = ThalwegClient.at(ServiceEndpoint.at(plan.service.address(), "acme"),
