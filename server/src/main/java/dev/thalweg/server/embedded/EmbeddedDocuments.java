@@ -17,7 +17,7 @@ import dev.thalweg.server.auth.internal.ProgramAccess;
 import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.rest.AuditLog;
-import dev.thalweg.server.http.internal.rest.History;
+import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.DocumentHost;

@@ -7,7 +7,7 @@ import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.http.StoredDocuments;
-import dev.thalweg.server.http.internal.rest.History;
+import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;

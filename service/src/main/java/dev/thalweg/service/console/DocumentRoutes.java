@@ -14,7 +14,7 @@ import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
-import dev.thalweg.server.http.internal.rest.History;
+import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;

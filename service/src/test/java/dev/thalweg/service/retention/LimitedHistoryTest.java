@@ -16,7 +16,7 @@ import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.embedded.DocumentAccess;
-import dev.thalweg.server.http.internal.rest.HistoryLimits;
+import dev.thalweg.server.http.internal.history.HistoryLimits;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.storage.GitCommit;

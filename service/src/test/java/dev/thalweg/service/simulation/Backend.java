@@ -14,7 +14,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.http.internal.rest.Refusal;
-import dev.thalweg.server.http.internal.rest.RestoreRequests;
+import dev.thalweg.server.http.internal.history.RestoreRequests;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.service.retention.Cleaning;

@@ -1,7 +1,7 @@
 package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.server.http.internal.rest.HistoryLimits;
+import dev.thalweg.server.http.internal.history.HistoryLimits;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.ManagedStore;

@@ -64,7 +64,7 @@ public final class AuditLog {
     }
 
     /** Does the same for a request about the history. */
-    static JsonObject perform(HistoryRequest kind, DocumentKey key, JsonObject user, JsonObject arguments,
+    public static JsonObject perform(HistoryRequest kind, DocumentKey key, JsonObject user, JsonObject arguments,
             Request request) throws Refusal, ProtocolException, StoreException {
         return perform(action(kind), key, user, arguments, request);
     }

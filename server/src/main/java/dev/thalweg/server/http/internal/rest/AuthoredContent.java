@@ -3,6 +3,8 @@ package dev.thalweg.server.http.internal.rest;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.Reload;
+import dev.thalweg.server.http.internal.history.Redaction;
+import dev.thalweg.server.http.internal.history.ReplacedAuthor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -11,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the replacement of a user changes in the content of one document, at any of its points. */
-final class AuthoredContent {
+public final class AuthoredContent {
     private final ReplacedAuthor author;
     private final Set<String> deleting = new HashSet<>();
     private boolean changes;
@@ -21,7 +23,7 @@ final class AuthoredContent {
     }
 
     /** Reads the whole history. Blocks. */
-    static AuthoredContent read(DocumentStore store, DocumentKey key, ReplacedAuthor author)
+    public static AuthoredContent read(DocumentStore store, DocumentKey key, ReplacedAuthor author)
             throws StoreException, ProtocolException {
         AuthoredContent content = new AuthoredContent(author);
         Redaction.readContent(store, key, content::add);
@@ -34,13 +36,13 @@ final class AuthoredContent {
     }
 
     /** Returns the replacement for suggestions. */
-    ReplacedAuthor suggestions() {
+    public ReplacedAuthor suggestions() {
         return author.among(deleting);
     }
 
     /** Returns the {@link Reload} for clients that have the former content, or null if that stays. */
     @Nullable
-    String reload() {
+    public String reload() {
         // Operations name the key of a deletion, so they miss it where it has the other id.
         return deleting.contains(author.id()) && !author.id().equals(author.newId()) ? Reload.REQUIRED
                 : changes ? Reload.OPTIONAL : null;

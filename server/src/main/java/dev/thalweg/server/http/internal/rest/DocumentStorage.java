@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
+import dev.thalweg.server.http.internal.history.HistoryLimits;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
 import dev.thalweg.server.session.internal.Loads;
@@ -245,7 +246,7 @@ public final class DocumentStorage {
      * Throws if there is no such document. Unlike {@link #existing}, it does not make the store insert the latest
      * messages of all documents.
      */
-    void requireExisting(DocumentKey key) throws Refusal, StoreException {
+    public void requireExisting(DocumentKey key) throws Refusal, StoreException {
         if (store.ref(key, key.documentId()) == null) {
             existing(key);
         }
@@ -285,7 +286,7 @@ public final class DocumentStorage {
     }
 
     /** Throws if the store is full, or if a tenant has no space. */
-    void requireSpace(String tenantId) throws Refusal {
+    public void requireSpace(String tenantId) throws Refusal {
         String full = store.full();
         if (full != null) {
             throw new Refusal(507, full);
@@ -294,7 +295,7 @@ public final class DocumentStorage {
     }
 
     /** Stores objects of the service, also for a locked document. */
-    void put(DocumentKey key, List<GitObject> objects) throws StoreException {
+    public void put(DocumentKey key, List<GitObject> objects) throws StoreException {
         writes.make(new StoreWrite.Put(key, objects));
     }
 

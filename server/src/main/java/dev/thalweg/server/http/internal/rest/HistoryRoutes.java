@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Permission;
 import dev.thalweg.server.http.internal.route.Route;
@@ -14,7 +15,7 @@ import dev.thalweg.server.storage.StoreException;
 import java.util.List;
 
 /** The routes of {@link History}. */
-final class HistoryRoutes {
+public final class HistoryRoutes {
     static final RouteTable<HistoryRequest> TABLE = table();
 
     private HistoryRoutes() {}
@@ -30,7 +31,7 @@ final class HistoryRoutes {
         return table;
     }
 
-    static Permission permission(HistoryRequest request) {
+    public static Permission permission(HistoryRequest request) {
         return switch (request) {
             case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS -> Permission.DOCUMENT_READER;
             case SAVE_VERSION -> Permission.DOCUMENT_WRITER;

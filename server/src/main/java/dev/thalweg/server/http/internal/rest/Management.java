@@ -10,6 +10,8 @@ import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.Revocation;
+import dev.thalweg.server.http.internal.history.History;
+import dev.thalweg.server.http.internal.history.StoredEdits;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.session.Loop;
 import dev.thalweg.server.session.internal.LockRequest;
@@ -81,7 +83,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         }
     }
 
-    static String checked(String name, String id) throws ProtocolException {
+    public static String checked(String name, String id) throws ProtocolException {
         try {
             return Authority.checked(name, id);
         } catch (IllegalArgumentException e) {
@@ -158,7 +160,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         return JsonObject.of("sequenceNumber", JsonValue.of(Integer.parseInt(response.message())));
     }
 
-    static <T> T await(CompletableFuture<T> future) throws Refusal, InterruptedException {
+    public static <T> T await(CompletableFuture<T> future) throws Refusal, InterruptedException {
         try {
             return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

@@ -16,7 +16,7 @@ public final class Refusal extends Exception {
     }
 
     /** @param retrySeconds after which the client can try again, or 0 */
-    Refusal(int status, String message, int retrySeconds) {
+    public Refusal(int status, String message, int retrySeconds) {
         super(message, null, false, false);
         this.status = status;
         this.retrySeconds = retrySeconds;

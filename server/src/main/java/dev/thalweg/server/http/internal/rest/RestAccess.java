@@ -48,7 +48,7 @@ public final class RestAccess {
     }
 
     /** Throws with status 403 if a caller who may read a document lacks the scopes of a permission for it. */
-    static void requireScopes(Permission permission, TokenClaims claims) throws Refusal {
+    public static void requireScopes(Permission permission, TokenClaims claims) throws Refusal {
         if (permission == Permission.MANAGING_TOKEN) {
             var unused = managing(claims, claims.documentId());
         } else if (permission == Permission.DOCUMENT_WRITER

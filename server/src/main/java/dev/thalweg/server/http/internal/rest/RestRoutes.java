@@ -12,6 +12,7 @@ import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;

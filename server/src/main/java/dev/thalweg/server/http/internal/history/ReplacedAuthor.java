@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.json.JsonArray;
@@ -8,14 +8,14 @@ import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.Set;
 
 /** Gives the suggestions and comments of a user another author, in operations and in the parts of summaries. */
-record ReplacedAuthor(String id, String newId, String newName) {
+public record ReplacedAuthor(String id, String newId, String newName) {
     /**
      * Returns the replacement for a document. A character has one key for each user who suggests deleting it, so two such
      * users must not get the same id.
      *
      * @param deleting the users who have suggested deletions in the document
      */
-    ReplacedAuthor among(Set<String> deleting) {
+    public ReplacedAuthor among(Set<String> deleting) {
         String free = newId;
         for (int number = 2; !free.equals(id) && deleting.contains(id) && deleting.contains(free); number++) {
             free = newId + "#" + number;
@@ -24,7 +24,7 @@ record ReplacedAuthor(String id, String newId, String newName) {
     }
 
     /** Adds the users whom the keys of suggested deletions name to a set. */
-    static void findDeleting(JsonValue value, Set<String> users) {
+    public static void findDeleting(JsonValue value, Set<String> users) {
         if (value instanceof JsonArray array) {
             array.values().forEach(element -> findDeleting(element, users));
         } else if (value instanceof JsonObject object) {
@@ -37,7 +37,7 @@ record ReplacedAuthor(String id, String newId, String newName) {
         }
     }
 
-    JsonValue replaceInComments(JsonValue value) {
+    public JsonValue replaceInComments(JsonValue value) {
         return StoredComments.replace(value, comment -> replaceUser(
                 comment.get("mentions") instanceof JsonArray mentions
                         ? comment.with("mentions", new JsonArray(mentions.values().stream()
@@ -52,7 +52,7 @@ record ReplacedAuthor(String id, String newId, String newName) {
     }
 
     /** Replaces the author in suggestions. */
-    JsonValue replace(JsonValue value) {
+    public JsonValue replace(JsonValue value) {
         if (value instanceof JsonArray array) {
             return new JsonArray(array.values().stream().map(this::replace).toList());
         }

@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerServices;
@@ -12,6 +12,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.StoreException;
 import java.util.concurrent.CompletableFuture;

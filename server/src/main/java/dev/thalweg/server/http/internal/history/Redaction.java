@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.history.internal.Authors;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces users, comments and the authors of suggestions in the messages and summaries of one document. Nothing else
  * changes, so it needs no replica. Blocks.
  */
-final class Redaction {
+public final class Redaction {
     private final DocumentStore store;
     private final DocumentKey key;
     private final UnaryOperator<JsonObject> users;
@@ -76,7 +76,7 @@ final class Redaction {
     }
 
     /** Passes on each operation and each part of a summary or named version that can name an author. */
-    static void readContent(DocumentStore store, DocumentKey key, Consumer<JsonValue> reader)
+    public static void readContent(DocumentStore store, DocumentKey key, Consumer<JsonValue> reader)
             throws StoreException, ProtocolException {
         Redaction reading = new Redaction(store, key, user -> user, value -> {
             reader.accept(value);

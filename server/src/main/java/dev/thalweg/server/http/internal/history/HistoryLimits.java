@@ -1,7 +1,8 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -51,7 +52,7 @@ public final class HistoryLimits {
     private final Map<Limit, Permitted> cached = new LinkedHashMap<>(16, 0.75f, true);
     private int size;
 
-    HistoryLimits(DocumentStore store, LongSupplier clock) {
+    public HistoryLimits(DocumentStore store, LongSupplier clock) {
         this.store = store;
         this.clock = clock;
     }
@@ -81,7 +82,7 @@ public final class HistoryLimits {
     }
 
     /** Throws as for a missing object if a token may not read it. */
-    void require(DocumentKey key, List<String> scopes, String id) throws Refusal, StoreException, ProtocolException {
+    public void require(DocumentKey key, List<String> scopes, String id) throws Refusal, StoreException, ProtocolException {
         if (!permits(key, scopes, id)) {
             throw new Refusal(404, "No such object: " + id);
         }

@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.history.internal.AnchorMoves;
 import dev.thalweg.history.internal.Authors;
@@ -21,7 +21,7 @@ import java.util.Set;
  * @param complete false if the beginning of the range has been deleted
  * @param clients the connections that have sent them, except those that have only moved the anchors of comments
  */
-record StoredEdits(int last, boolean complete, Set<String> clients) {
+public record StoredEdits(int last, boolean complete, Set<String> clients) {
     private static final int FIRST_STEP = 2000;
 
     /**
@@ -30,7 +30,7 @@ record StoredEdits(int last, boolean complete, Set<String> clients) {
      * @param after exclusive
      * @param end inclusive
      */
-    static StoredEdits read(DocumentStore store, DocumentKey document, int after, int end)
+    public static StoredEdits read(DocumentStore store, DocumentKey document, int after, int end)
             throws StoreException, ProtocolException {
         int last = 0;
         int stored = 0;
@@ -50,7 +50,7 @@ record StoredEdits(int last, boolean complete, Set<String> clients) {
     }
 
     /** Returns the ids of the users of these edits, as far as the store still knows them. Blocks. */
-    Set<String> users(DocumentStore store, DocumentKey document) throws StoreException, ProtocolException {
+    public Set<String> users(DocumentStore store, DocumentKey document) throws StoreException, ProtocolException {
         Authors authors = new Authors();
         // A join is usually close to its edits, so the log is read backwards in growing steps.
         long step = FIRST_STEP;

@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;

@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.HistoryException;
@@ -13,6 +13,11 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.auth.internal.DocumentIndex;
+import dev.thalweg.server.http.internal.rest.AuditLog;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.http.internal.rest.HistoryRoutes;
+import dev.thalweg.server.http.internal.rest.Refusal;
+import dev.thalweg.server.http.internal.rest.RestAccess;
 import dev.thalweg.server.session.TenantExecutor;
 import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
@@ -133,7 +138,7 @@ public final class History {
         return arguments.has("sequenceNumber") ? Points.read(source, arguments, "sequenceNumber") : source.head();
     }
 
-    Erasures erasures() {
+    public Erasures erasures() {
         return erasures;
     }
 

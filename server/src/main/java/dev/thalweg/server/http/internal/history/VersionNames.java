@@ -1,9 +1,11 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;

@@ -1,4 +1,4 @@
-package dev.thalweg.server.http.internal.rest;
+package dev.thalweg.server.http.internal.history;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -6,6 +6,11 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.ConnectError;
+import dev.thalweg.server.http.internal.rest.AuthoredContent;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
+import dev.thalweg.server.http.internal.rest.LockCall;
+import dev.thalweg.server.http.internal.rest.Management;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.session.Loop;
 import dev.thalweg.server.session.internal.Replicas;
@@ -56,7 +61,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
      *
      * @param after the id of a document, or empty for the first page
      */
-    JsonObject replaceUser(ManagedStore store, String tenant, String after, JsonObject body)
+    public JsonObject replaceUser(ManagedStore store, String tenant, String after, JsonObject body)
             throws Refusal, StoreException, ProtocolException {
         JsonObject arguments = JsonObject.builder().put("id", Management.checked("id", body.string("id")))
                 .put("newId", Management.checked("newId", body.string("newId"))).put("newName", name(body)).build();
