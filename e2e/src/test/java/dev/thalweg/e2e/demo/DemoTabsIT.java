@@ -1,0 +1,328 @@
+package dev.thalweg.e2e.demo;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
+import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.thalweg.e2e.support.Axe;
+import dev.thalweg.e2e.support.DemoPage;
+import dev.thalweg.e2e.support.TestBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The tabs "Document", "Rule" and "History" of the demo page. */
+@Tag("interop")
+class DemoTabsIT {
+    private static final int LAPTOP_WIDTH = 1366;
+    private static final int LAPTOP_HEIGHT = 768;
+    private static final int PHONE_WIDTH = 390;
+    private static final int PHONE_HEIGHT = 844;
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    private Page page;
+    private Locator tab;
+    private Locator a;
+    private Locator b;
+
+    @BeforeAll
+    static void requireNpm() {
+        assumeTrue(Files.exists(Path.of(System.getProperty("thalweg.root"), "web/target/site/editors/LICENSES.txt")),
+                "the page was built without npm");
+    }
+
+    @Test
+    void textCommentsAndCardsMergeAfterACutAndTheHistoryRestoresThem() throws IOException {
+        use(browser.blank(new NewContextOptions().setViewportSize(1280, 800)));
+        List<String> requested = new ArrayList<>();
+        page.onRequest(request -> requested.add(request.url()));
+        page.navigate(browser.server().address("/?latency=0"));
+        browser.demo(page, "[data-rig]").converges();
+        Assertions.assertThat(requested).as("the first download").noneMatch(url -> url.contains("/tabs."));
+        select("document");
+        assertThat(page.locator("[data-rig] .columns")).isHidden();
+        assertThat(a.locator(".thalweg-comment")).hasText("at six");
+
+        a.locator("[data-review]").waitFor();
+        assertThat(a.locator(".thalweg-deletion")).hasText("asap");
+        assertThat(b.locator(".thalweg-insertion")).hasText("at once");
+        screenshot("suggestion-laptop");
+        Axe.findsNothingSerious(page, "suggestion");
+        control(b, "decline").click();
+        assertThat(a.locator("[data-review]")).hasCount(0);
+        assertThat(a.locator(".tiptap li")).not().containsText("at once");
+        control(a, "proofread").click();
+        assertThat(b.locator("[data-review]")).containsText("Java suggests “at once”");
+        // Of two opposite decisions, the one that reaches the service first counts.
+        control(b, "link").click();
+        control(b, "decline").click();
+        control(a, "accept").click();
+        assertThat(control(a, "proofread")).isFocused();
+        assertThat(a.locator("[data-suggestion]")).hasCount(0);
+        assertThat(a).hasAttribute("data-pending", "0");
+        control(b, "link").click();
+        assertThat(b).containsText("Rejected and undone");
+        assertThat(b.locator(".tiptap li")).containsText("mill at once");
+        assertThat(b.locator("[data-suggestion]")).hasCount(0);
+        control(b, "proofread").click();
+        assertThat(b).containsText("Nothing found");
+
+        typeAfter(a, "mill", " race");
+        assertThat(b.locator(".tiptap li")).containsText("mill race");
+        assertThat(b.locator(".thalweg-caret-name")).hasText("A");
+
+        control(b, "link").click();
+        selectWords(b, "river rises");
+        control(b, "comment").click();
+        control(b, "body").fill("<b>How far?</b>");
+        control(b, "post").click();
+        drag(b, "Fill bags", "done");
+        typeAfter(a, "The river", " Ouse");
+        a.locator("[data-card='Warn ferry'] button").press("ArrowRight");
+        assertThat(a.locator("[data-column=started] [data-card='Warn ferry'] button")).isFocused();
+        assertThat(a).hasAttribute("data-pending", "0");
+        assertThat(b.locator("[data-column=done] [data-card='Fill bags']")).hasAttribute("data-pending", "true");
+        assertThat(a.locator("[data-column=planned] [data-card]")).hasText("Fill bags");
+        assertThat(b.locator(".tiptap")).not().containsText("Ouse");
+        screenshot("document-laptop");
+        Axe.findsNothingSerious(page, "document, cut");
+
+        control(b, "link").click();
+        converges();
+        for (Locator client : List.of(a, b)) {
+            assertThat(client.locator("[data-column=done] [data-card='Fill bags']")).isVisible();
+            assertThat(client.locator("[data-column=started] [data-card='Warn ferry']")).isVisible();
+            assertThat(client.locator(".tiptap")).containsText("river Ouse");
+            assertThat(client.locator("[data-comments]").first()).containsText("B <b>How far?</b>");
+        }
+        Locator thread = a.locator("[data-comments]").first();
+        control(thread, "reply").click();
+        control(a, "body").fill("Two metres");
+        control(a, "body").press("Enter");
+        assertThat(b.locator("[data-comments]").first()).containsText("A Two metres");
+        control(thread, "resolve").click();
+        assertThat(b.locator(".thalweg-comment")).hasText("at six");
+
+        select("history");
+        assertThat(step("Java suggested “at once”")).hasCount(2);
+        assertThat(step("B declined a suggestion")).isVisible();
+        assertThat(step("A accepted a suggestion")).isVisible();
+        assertThat(step("B moved “Fill bags” to Done")).isVisible();
+        assertThat(step("A commented “Two metres”")).isVisible();
+        control(step("A typed “race”"), "restore").click();
+        assertThat(step("A restored #")).isVisible();
+        converges();
+        for (Locator client : List.of(a, b)) {
+            assertThat(client.locator(".tiptap")).containsText("mill race");
+            assertThat(client.locator(".tiptap")).not().containsText("Ouse");
+            assertThat(client.locator("[data-comments]")).hasCount(1);
+            assertThat(client.locator(".thalweg-comment")).hasText("at six");
+            assertThat(client.locator("[data-column=planned] [data-card]"))
+                    .hasText(new String[] {"Fill bags", "Warn ferry"});
+        }
+        screenshot("history-laptop");
+        Axe.findsNothingSerious(page, "history");
+
+        page.reload();
+        converges();
+        assertThat(step("A restored an earlier point")).isVisible();
+        assertThat(b.locator(".tiptap")).containsText("mill race");
+        page.locator("[data-pick=map]").click();
+        assertThat(tab).isHidden();
+        assertThat(page.locator("[data-rig] .columns")).isVisible();
+    }
+
+    @Test
+    void theFormSavesValidValuesAndMergesItsNotes() throws IOException {
+        use(browser.visit(browser.server().address("/?latency=0&tab=form"),
+                new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT)));
+        converges();
+        a.locator("[name=article]").click();
+        page.keyboard().press("End");
+        page.keyboard().type(" <b>");
+        assertThat(a.locator("[data-saved]")).hasText("Not saved yet");
+        assertThat(b.locator("[name=article]")).hasAttribute("data-thalweg-editor", "A");
+        page.keyboard().press("Tab");
+        assertThat(b.locator("[name=article]")).hasValue("Pumps <b>");
+        page.keyboard().type("0");
+        page.keyboard().press("Enter");
+        assertThat(a.locator(".thalweg-error:not(:empty)")).isVisible();
+        screenshot("form-laptop");
+        Axe.findsNothingSerious(page, "form");
+        page.keyboard().press("Escape");
+        control(b, "link").click();
+        control(tab, "race").click();
+        assertThat(b.locator("[data-saved]")).hasText("Not saved yet");
+        control(b, "link").click();
+        converges();
+        page.reload();
+        for (Locator client : List.of(a, b)) {
+            assertThat(client.locator("[name=notes]")).hasValue("Call first. Deliver to the weir. Bring hoses.");
+            assertThat(client.locator("[name=count]")).hasValue("3");
+            assertThat(client.locator("[name=urgent]")).isChecked();
+            assertThat(client.locator("[data-saved]")).hasText("Saved");
+        }
+    }
+
+    @Test
+    void theRuleRejectsEditsOfAThatBNeverSees() throws IOException {
+        use(browser.visit(browser.server().address("/?latency=0&tab=rule"),
+                new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT).setColorScheme(ColorScheme.DARK)));
+        converges();
+        Assertions.assertThat(tab.locator("pre").evaluate("code => code.scrollWidth - code.clientWidth")).isEqualTo(0);
+        control(a, "increment").click();
+        assertThat(value(b, "sandbags")).hasText("500");
+        control(a, "increment").click();
+        assertThat(a.locator("[data-rejection]")).hasText("Rejected and undone: The depot has 500 bags.");
+        assertThat(value(a, "sandbags")).hasText("500");
+        converges();
+
+        // The page measures the time, so that a slow machine can only make it longer.
+        control(tab, "latency").fill("200");
+        Number shownMillis = (Number) tab.evaluate("""
+                tab => new Promise(resolve => {
+                  const start = performance.now(), alert = tab.querySelector("[data-client=a] [data-rejection]");
+                  new MutationObserver(() => alert.textContent.includes("Only B") && resolve(performance.now() - start))
+                    .observe(alert, { childList: true });
+                  tab.querySelector("[data-control=race]").click();
+                })""");
+        Assertions.assertThat(shownMillis.doubleValue()).as("a round trip").isGreaterThan(390);
+        assertThat(page.locator("[data-rig] [data-control=latency]")).hasValue("200");
+        control(tab, "latency").fill("0");
+        assertThat(value(a, "approved")).hasText("no");
+        assertThat(tab.locator("[data-rule] .rejecting")).containsText("edit.reject(\"Only B approves orders\");");
+        converges();
+        screenshot("rule-laptop");
+        Axe.findsNothingSerious(page, "rule, dark");
+
+        control(b, "approve").click();
+        assertThat(value(a, "approved")).hasText("yes");
+        assertThat(b.locator("[data-received]")).hasAttribute("data-received", "1");
+    }
+
+    @Test
+    void aPhoneShowsBothClientsOfEachTabTogether() {
+        use(browser.visit(browser.server().address("/?latency=0"), new NewContextOptions()
+                .setViewportSize(PHONE_WIDTH, PHONE_HEIGHT).setHasTouch(true).setDeviceScaleFactor(2)));
+        DemoPage first = browser.demo(page, "[data-rig]");
+        first.converges();
+        BoundingBox box = first.client("b").root().boundingBox();
+        Assertions.assertThat(box.y + box.height).as("B on the first screen").isLessThanOrEqualTo(PHONE_HEIGHT);
+        screenshot("first-phone");
+        for (String name : List.of("document", "history", "form", "rule")) {
+            select(name);
+            if (name.equals("document")) {
+                b.locator("[data-review]").waitFor();
+                for (Locator client : List.of(a, b)) {
+                    assertThat(client.locator(".tiptap")).isInViewport(new IsInViewportOptions().setRatio(1));
+                }
+            }
+            if (name.equals("document") || name.equals("rule")) {
+                control(tab, "race").tap();
+                assertThat(a).containsText(name.equals("rule") ? "Only B" : "Bring ropes.");
+                converges();
+            }
+            box = b.boundingBox();
+            Assertions.assertThat(box.y + box.height - a.boundingBox().y).as(name).isLessThan(PHONE_HEIGHT);
+            Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth")).as(name)
+                    .isEqualTo(PHONE_WIDTH);
+            tab.evaluate("tab => tab.scrollIntoView()");
+            screenshot(name + "-phone");
+        }
+    }
+
+    @Test
+    void aTabSaysWhatItIsWaitingFor() {
+        browser.expect("404.* at .*/(editors/tabs\\.js|app/compiling\\.json)");
+        use(browser.blank(new NewContextOptions()));
+        AtomicBoolean building = new AtomicBoolean(true);
+        page.route("**/app/compiling.json*",
+                route -> route.fulfill(new Route.FulfillOptions().setStatus(building.get() ? 200 : 404).setBody("{}")));
+        page.route("**/editors/tabs.js*", route -> route.fulfill(new Route.FulfillOptions()
+                .setStatus(building.get() ? 404 : 200).setContentType("text/javascript").setBody("// Without npm.")));
+        page.navigate(browser.server().address("/?loopback&tab=rule"));
+        Locator place = page.locator("[data-tabs]");
+        assertThat(place).containsText("still being built");
+        building.set(false);
+        assertThat(place).containsText("needs npm");
+        page.unroute("**/editors/tabs.js*");
+        page.locator("[data-tab=document]").click();
+        assertThat(place).containsText("needs the Java service");
+    }
+
+    private void use(Page opened) {
+        page = opened;
+        tab = page.locator("[data-tabs] [data-shown]");
+        a = tab.locator("[data-client=a]");
+        b = tab.locator("[data-client=b]");
+    }
+
+    private void select(String name) {
+        page.locator("[data-tab=" + name + "]").click();
+        assertThat(tab).hasAttribute("data-shown", name);
+        converges();
+    }
+
+    private void converges() {
+        assertThat(tab).hasAttribute("data-state", "converged");
+    }
+
+    private static Locator control(Locator parent, String name) {
+        return parent.locator("[data-control=" + name + "]");
+    }
+
+    private static Locator value(Locator client, String key) {
+        return client.locator("[data-key=" + key + "] .row-value");
+    }
+
+    private Locator step(String words) {
+        return tab.locator("[data-point]").filter(new Locator.FilterOptions().setHasText(words));
+    }
+
+    /* Returns the end of the words. */
+    private static Object selectWords(Locator client, String words) {
+        return client.locator(".tiptap").evaluate("""
+                ({ editor }, words) => {
+                  editor.view.focus();
+                  editor.state.doc.descendants((node, at) => {
+                    const offset = node.text?.indexOf(words) ?? -1;
+                    if (offset >= 0) {
+                      editor.commands.setTextSelection({ from: at + offset, to: at + offset + words.length });
+                    }
+                  });
+                  return editor.state.selection.to;
+                }""", words);
+    }
+
+    /* In one input event, because the history starts another entry after a pause. */
+    private void typeAfter(Locator client, String words, String text) {
+        Object end = selectWords(client, words);
+        client.locator(".tiptap").evaluate("({ editor }, end) => editor.commands.setTextSelection(end)", end);
+        page.keyboard().insertText(text);
+    }
+
+    private static void drag(Locator client, String card, String column) {
+        client.locator("[data-card='" + card + "']").dragTo(client.locator("[data-column=" + column + "]"));
+    }
+
+    private void screenshot(String name) {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/tab-" + name + ".png")));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.thalweg.e2e.demo;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import dev.thalweg.e2e.support.DemoPage;
+import dev.thalweg.e2e.support.OneTarget;
+import dev.thalweg.e2e.support.Snapshot;
+import dev.thalweg.e2e.support.TestBrowser;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+
+/** The demo's panel of {@code SharedString}: typing, pending characters, cursors and the race. */
+@ParameterizedClass
+@OneTarget("wasm-gc")
+class StringPanelIT {
+    private static final Map<String, String> SEED = Map.of("notice", "The ferry leaves at six.");
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    @Parameter
+    String target;
+
+    private DemoPage demo;
+
+    @BeforeEach
+    void open() {
+        demo = browser.open("target=" + target, "");
+        demo.converges();
+        demo.pick("text");
+        demo.converges(SEED);
+    }
+
+    private Locator in(String client, String selector) {
+        return demo.client(client).root().locator(selector);
+    }
+
+    private void showsCaret(String client, String of, int position) {
+        demo.shows(shown -> assertThat(in(client, "[data-caret=" + of + "][data-position='" + position + "']").count())
+                .as("the cursor of %s at %d", of, position).isOne());
+    }
+
+    @Tag("slow")
+    @Test
+    void typedTextIsPendingUntilItIsSequencedAndCursorsFollowIt() {
+        showsCaret("b", "A", 24);
+        demo.client("a").toggleLink();
+        in("a", "textarea").press("Control+End");
+        in("a", "textarea").pressSequentially(" <b>😀");
+        in("b", "textarea").press("Control+Home");
+        in("b", "textarea").pressSequentially("Today: ");
+        assertThat(in("a", ".text-pending")).hasText(" <b>😀");
+        assertThat(in("a", ".text-pending")).hasCSS("color", "rgb(189, 0, 115)");
+        demo.screenshot("text-pending-" + target);
+
+        demo.client("a").toggleLink();
+        demo.converges(Map.of("notice", "Today: The ferry leaves at six. <b>😀"));
+        assertThat(in("a", ".text-pending")).hasCount(0);
+        assertThat(in("a", "textarea")).hasValue("Today: The ferry leaves at six. <b>😀");
+        showsCaret("a", "B", 7);
+        showsCaret("b", "A", 37);
+
+        // The remote edit has not moved the caret of B.
+        in("b", "textarea").press("Backspace");
+        demo.converges(Map.of("notice", "Today:The ferry leaves at six. <b>😀"));
+        showsCaret("b", "A", 36);
+    }
+
+    @Test
+    @Tag("slow")
+    void theLaterInsertionComesFirst() {
+        demo.race();
+        Snapshot raced = demo.convergesWithResult("A and B edited notice");
+        assertThat(raced.log()).anyMatch(line -> line.endsWith("insert \"last \" at 4 · A"))
+                .anyMatch(line -> line.endsWith("insert \"slow \" at 4 · B"));
+        boolean aWasLater = raced.log().get(0).endsWith("· A");
+        demo.converges(Map.of("notice", "The " + (aWasLater ? "last slow" : "slow last") + " ferry leaves at six."));
+        showsCaret("b", "A", aWasLater ? 9 : 14);
+        demo.screenshot("text-" + target);
+        demo.reset();
+        demo.converges(SEED);
+        assertThat(in("b", "textarea")).hasValue(SEED.get("notice"));
+    }
+}

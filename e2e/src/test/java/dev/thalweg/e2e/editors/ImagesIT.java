@@ -1,0 +1,332 @@
+package dev.thalweg.e2e.editors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.TimeoutError;
+import com.microsoft.playwright.options.FilePayload;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.e2e.support.EditorPages;
+import dev.thalweg.e2e.support.StaticServer;
+import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.schema.DocumentType;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** {@code thalweg/images} in browsers, with the clipboard and reloads. */
+@Tag("interop")
+class ImagesIT {
+    private static final String TENANT = "tinylicious";
+    private static final String KEY = "a key for tests, with at least 32 bytes";
+    private static final DocumentType<SharedString> TYPE = DocumentType
+            .of(parts -> parts.object("body", SharedString.TYPE));
+
+    private static EmbeddedService service;
+    private static ThalwegClient backend;
+    private static StaticServer pages;
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    @BeforeAll
+    static void start() throws Exception {
+        pages = EditorPages.serve("images");
+        service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0).start();
+        backend = service.client("backend");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        if (pages != null) {
+            pages.close();
+        }
+        if (service != null) {
+            service.close();
+        }
+    }
+
+    @Test
+    void pasteDropChooseAndCopyToAnotherDocument() throws IOException {
+        Page ada = visit();
+        Page bob = visit();
+        List<String> requests = new ArrayList<>();
+        bob.onRequest(request -> requests.add(request.url()));
+        open(ada, "report", "Ada", Map.of());
+        open(bob, "report", "Bob", Map.of("image", Map.of("resize", Map.of("enabled", true))));
+
+        // What is typed during the upload follows the image.
+        ada.locator(".tiptap").click();
+        ada.keyboard().type("Before");
+        ada.evaluate("async () => (holdUploads(), navigator.clipboard.write("
+                + "[new ClipboardItem({ 'image/png': await picture(31) })]))");
+        ada.keyboard().press("ControlOrMeta+v");
+        ada.keyboard().type("Aft");
+        await("Before...Aft", ada);
+        await("BeforeAft", bob);
+        ada.evaluate("() => release()");
+        await("Before|[31]|Aft", ada, bob);
+        ada.keyboard().type("er");
+        choose(ada, png(32), new FilePayload("notes.png", "image/png", "no image".getBytes(UTF_8)),
+                new FilePayload("large.png", "image/png", new byte[100_001]), png(33));
+        await("Before|[31]|After|[32]|[33]", ada, bob);
+        ada.keyboard().type("End");
+        assertThat(errors(ada)).containsExactly("notes.png was not added: it is not a PNG, JPEG, GIF, WebP or AVIF image",
+                "large.png was not added: it has 100001 bytes, and the limit is 100000");
+        ada.evaluate("""
+                async () => {
+                    const dataTransfer = new DataTransfer();
+                    dataTransfer.items.add(new File([await picture(34)], "dropped.png", { type: "image/png" }));
+                    const { left, top } = editor.view.coordsAtPos(1);
+                    editor.view.dom.dispatchEvent(new DragEvent("drop", { dataTransfer, clientX: left, clientY: top + 4, cancelable: true }));
+                }""");
+        String all = "[34]|Before|[31]|After|[32]|[33]|End";
+        await(all, ada, bob);
+        assertThat(requests).noneMatch(url -> url.contains("_blobs"));
+
+        // Within the document, a copy has the same attachments.
+        List<String> paths = attachments(ada, "report");
+        press(ada, "ControlOrMeta+a", "ControlOrMeta+x");
+        await("", ada, bob);
+        press(ada, "ControlOrMeta+z");
+        await(all, ada, bob);
+        press(ada, "ControlOrMeta+a", "ControlOrMeta+x", "ControlOrMeta+v");
+        await(all, ada, bob);
+        assertThat(attachments(ada, "report")).hasSize(4).isEqualTo(paths);
+
+        ada.reload();
+        open(ada, "summary", "Ada", Map.of());
+        ada.locator(".tiptap").click();
+        press(ada, "ControlOrMeta+v");
+        await(all, ada);
+        assertThat(attachments(ada, "summary")).hasSize(4).doesNotContainAnyElementsOf(paths);
+        ada.evaluate("path => editor.view.pasteHTML(`<p>Lost</p><img src='${path}'>`)", paths.getFirst());
+        await(all + "Lost", ada);
+        assertThat(errors(ada)).containsExactly("An image was not added: the clipboard does not have its bytes");
+
+        attachments(ada, "summary");
+        backend.duplicate("summary", "copy", TYPE, text -> {}).join();
+        bob.reload();
+        open(bob, "copy", "Bob", Map.of());
+        await(all + "Lost", bob);
+    }
+
+    @Test
+    void offlineAsASuggestionAndNextToAReleasedPage() throws IOException {
+        backend.open("lease", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), "Plan")).join().close();
+        Page ada = visit();
+        Page rita = visit();
+        Map<String, ?> inline = Map.of("image", Map.of("inline", true));
+        open(ada, "lease", "Ada", inline);
+        open(rita, "lease", "Reviewer", inline);
+        rita.evaluate("() => container.stored()");
+        rita.reload();
+        open(rita, "lease", "Reviewer", Map.of("image", Map.of("inline", true), "offline", true));
+        rita.evaluate("() => editor.commands.setTextSelection(5)");
+        choose(rita, png(41));
+        await("Plan[41]", rita);
+        rita.evaluate("() => container.stored()");
+        rita.reload();
+        open(rita, "lease", "Reviewer", inline);
+        await("Plan[41]", rita, ada);
+        choose(rita, png(42));
+        await("[42]Plan[41]", rita, ada);
+        assertThat(attachments(rita, "lease")).isEmpty();
+        ada.evaluate("() => suggestions.list().forEach(({ id }, index) => suggestions[index ? 'accept' : 'decline'](id))");
+        await("Plan[41]", rita, ada);
+        assertThat(errors(rita)).isEmpty();
+
+        // The released page cannot show the image, but keeps it when it moves the paragraph.
+        rita.reload();
+        rita.route("**/_blobs/*", route -> route.fulfill(new Route.FulfillOptions()));
+        open(rita, "lease", "Old", Map.of("image", Map.of("inline", true), "released", true));
+        await("Plan[undefined]", rita);
+        rita.locator(".tiptap").click();
+        press(rita, "ControlOrMeta+a", "ControlOrMeta+x");
+        rita.keyboard().type("New\n");
+        press(rita, "ControlOrMeta+v");
+        await("New|Plan[41]", ada);
+        try (SharedDocument<SharedString> lease = backend.openExisting("lease", TYPE).join()) {
+            assertThat(lease.readBlob(new Handle(attachments(ada, "lease").getFirst())).join()).isEqualTo(png(41).buffer);
+        }
+    }
+
+    @Test
+    void undoRestoreAndTheHistoryInProseMirror() throws IOException {
+        backend.open("minutes", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), "One\n\nTwo")).join().close();
+        Page ada = visit();
+        Page bob = visit();
+        open(ada, "minutes", "Ada", Map.of("plain", true));
+        open(bob, "minutes", "Bob", Map.of());
+
+        // The place of an upload follows the edits of others, and its author is asked before leaving.
+        ada.evaluate("async () => (holdUploads(), navigator.clipboard.write("
+                + "[new ClipboardItem({ 'image/png': await picture(51) })]))");
+        press(ada, "ControlOrMeta+End");
+        ada.waitForFunction("editor.view.state.selection.from === 9");
+        press(ada, "ControlOrMeta+v");
+        await("One|Two...", ada);
+        press(bob, "N", "o", "Enter");
+        await("No|One|Two...", ada);
+        Dialog[] question = new Dialog[1];
+        ada.onceDialog(asked -> {
+            question[0] = asked;
+            asked.dismiss();
+        });
+        ada.evaluate("() => void setTimeout(() => location.reload())");
+        ada.waitForCondition(() -> question[0] != null);
+        ada.evaluate("() => release()");
+        String all = "No|One|Two|[51]";
+        await(all, ada, bob);
+        press(ada, "ControlOrMeta+z");
+        await("No|One|Two", ada, bob);
+        press(ada, "ControlOrMeta+y");
+        await(all, ada, bob);
+
+        int point = (int) ada.evaluate("async () => (await container.synced(), container.sequenceNumber)");
+        press(bob, "ControlOrMeta+a", "Delete");
+        await("", ada, bob);
+        assertThat(attachments(bob, "minutes")).isEmpty();
+        bob.evaluate("""
+                async point => {
+                    const changes = document.body.appendChild(document.createElement("article"));
+                    changes.innerHTML = await client.changesHtml("minutes", point, container.sequenceNumber, "body");
+                    showImages(changes, container);
+                }""", point);
+        bob.waitForFunction("document.querySelector('article del img')?.naturalWidth === 51");
+        assertThat(backend.restore("minutes", point).join().omitted()).isEmpty();
+        ada.reload();
+        open(ada, "minutes", "Ada", Map.of("plain", true));
+        await(all, ada, bob);
+
+        // A released page whose schema has no images keeps them, too.
+        bob.reload();
+        open(bob, "minutes", "Old", Map.of("released", true, "image", false));
+        await("No|One|Two", bob);
+        press(bob, "A", "Enter");
+        await("A|" + all, ada);
+
+        ada.evaluate("() => holdUploads()");
+        press(ada, "ControlOrMeta+v");
+        ada.locator("progress").waitFor();
+        ada.evaluate("() => (editor.view.destroy(), release())");
+        ada.waitForFunction("errors.length > 0");
+        assertThat(errors(ada)).containsExactly("image.png was not added: the editor was closed");
+    }
+
+    @Test
+    void undoCancelsAnUploadAndARefusedFileKeepsTheSelection() throws IOException {
+        Page ada = visit();
+        open(ada, "notes", "Ada", Map.of());
+        press(ada, "O", "n", "e");
+        ada.evaluate("async () => (holdUploads(), navigator.clipboard.write("
+                + "[new ClipboardItem({ 'image/png': await picture(61) })]))");
+        press(ada, "ControlOrMeta+v");
+        await("One...", ada);
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        // Later edits are undone first, and replaced words come back.
+        ada.evaluate("() => editor.commands.setTextSelection({ from: 1, to: 3 })");
+        choose(ada, png(62), png(63));
+        await("......e", ada);
+        ada.evaluate("() => editor.commands.setTextSelection(2)");
+        press(ada, "x");
+        await("......ex", ada);
+        press(ada, "ControlOrMeta+z");
+        await("......e", ada);
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        ada.evaluate("""
+                async () => editor.view.pasteHTML(
+                    `<p>Two</p><img src="data:image/png;base64,${(await (await picture(64)).bytes()).toBase64()}">`)""");
+        ada.locator("progress").waitFor();
+        press(ada, "ControlOrMeta+z");
+        await("One", ada);
+
+        ada.evaluate("() => (release(), editor.commands.setTextSelection({ from: 1, to: 4 }))");
+        choose(ada, new FilePayload("plan.pdf", "application/pdf", "%PDF".getBytes(UTF_8)),
+                new FilePayload("large.png", "image/png", new byte[100_001]));
+        // Uploads end in their order, so the cancelled ones are over by then.
+        ada.waitForFunction("errors.length >= 2");
+        assertThat(errors(ada)).hasSize(2).first().asString().startsWith("plan.pdf");
+        await("One", ada);
+        assertThat(attachments(ada, "notes")).isEmpty();
+    }
+
+    private Page visit() {
+        return browser.visit(pages.address("/images.html"),
+                new Browser.NewContextOptions().setPermissions(List.of("clipboard-read", "clipboard-write")));
+    }
+
+    private static void open(Page page, String id, String name, Map<String, ?> options) {
+        String token = new TokenIssuer(TENANT, KEY).sign(id,
+                JsonObject.of("id", JsonValue.of(name), "name", JsonValue.of(name)),
+                name.equals("Reviewer") ? List.of(Scopes.READ, "part:suggest:body") : Scopes.ALL);
+        backend.open(id, TYPE).join().close();
+        page.evaluate("([own, more]) => start({ ...own, ...more })",
+                List.of(Map.of("url", service.address(), "id", id, "token", token, "name", name), options));
+        if (!options.containsKey("offline")) {
+            page.evaluate("() => container.connected()");
+        }
+    }
+
+    private static FilePayload png(int width) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(width, 20, BufferedImage.TYPE_INT_RGB), "png", bytes);
+        return new FilePayload(width + ".png", "image/png", bytes.toByteArray());
+    }
+
+    private static void choose(Page page, FilePayload... files) {
+        page.locator("input").setInputFiles(files);
+    }
+
+    private static void press(Page page, String... keys) {
+        page.evaluate("() => editor.view.focus()");
+        for (String key : keys) {
+            page.keyboard().press(key);
+        }
+    }
+
+    private static List<Object> errors(Page page) {
+        return new ArrayList<>((List<?>) page.evaluate("() => errors"));
+    }
+
+    private static List<String> attachments(Page author, String id) {
+        author.evaluate("() => container.synced()");
+        return backend.read(id, TYPE, text -> RichTexts.attachments(text.collaborative())).join();
+    }
+
+    private static void await(String expected, Page... all) {
+        for (Page page : all) {
+            try {
+                page.waitForFunction("expected => shown() === expected", expected);
+            } catch (TimeoutError e) {
+                assertThat(page.evaluate("() => shown()")).as("errors: %s", errors(page)).isEqualTo(expected);
+            }
+        }
+    }
+}

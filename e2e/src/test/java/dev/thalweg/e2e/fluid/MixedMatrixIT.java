@@ -1,0 +1,18 @@
+package dev.thalweg.e2e.fluid;
+
+import dev.thalweg.dds.matrix.SharedMatrix;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Random runs in which Thalweg's and Fluid's clients edit a SharedMatrix; see {@link MixedRuns}. */
+@Tag("interop")
+class MixedMatrixIT {
+    @Test
+    @Timeout(3600)
+    void allClientsEndEqual() throws Exception {
+        MixedRuns.assertAllEndEqual("matrices", IntStream.rangeClosed(1, 4), MatrixSubject::new);
+    }
+}

@@ -1,0 +1,19 @@
+package dev.thalweg.e2e.fluid;
+
+import dev.thalweg.dds.tree.SharedTree;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Random runs in which Thalweg's and Fluid's clients edit a SharedTree; see {@link MixedRuns}. */
+@Tag("interop")
+class MixedTreeIT {
+    @Test
+    @Timeout(3600)
+    void allClientsEndEqual() throws Exception {
+        // With seed 32, Fluid loads a summary in which a commit has other paths in its branch than in the trunk.
+        MixedRuns.assertAllEndEqual("trees", IntStream.of(1, 2, 3, 4, 32), TreeSubject::new);
+    }
+}

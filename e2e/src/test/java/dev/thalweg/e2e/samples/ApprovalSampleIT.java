@@ -1,0 +1,204 @@
+package dev.thalweg.e2e.samples;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.SelectOption;
+import dev.thalweg.e2e.support.Axe;
+import dev.thalweg.e2e.support.Samples;
+import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script and the pages of the sample "approval", and with them the WebJar. The sample's own tests cover its rule. */
+@Tag("interop")
+class ApprovalSampleIT {
+    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+    private static final String PASSWORD = "only-for-this-test";
+    private static final String REASON = "The old level no longer holds its calibration.";
+    /* The label of the list of subjects contains the names of the fields. */
+    private static final Page.GetByLabelOptions EXACT = new Page.GetByLabelOptions().setExact(true);
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    @Test
+    void twoUsersFillInDiscussAndApproveARequest(@TempDir Path data) throws Exception {
+        // The WebJar is empty without these packages.
+        Samples.install("integrations/js");
+        ProcessCommand run = ProcessCommand.of(ROOT.resolve("samples/approval/run").toString(),
+                "--approval.data=" + data, "--approval.password=" + PASSWORD,
+                "--server.port=" + ChildProcess.freePort())
+                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                .limit(Duration.ofMinutes(4));
+        browser.expect("net::ERR_|WebSocket|status of 50[03] "); // The backend is killed.
+        try (ChildProcess sample = run.start()) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address, "ada");
+            createRequest(ada);
+            Page grace = logIn(ada.url(), "grace");
+            fillIn(ada, grace);
+            discuss(ada, grace);
+            keepAReply(ada, grace);
+            inspect(ada, "draft");
+            approve(ada, grace);
+            inspect(grace, "approved");
+
+            // The row is written after the lock.
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+                ada.navigate(address);
+                return ada.locator("tr").last().innerText().contains("APPROVED");
+            });
+            assertThat(ada.locator("td")).hasText(new String[] {"Survey kit <2031>", "ada", "APPROVED", "€1,437.90"});
+            inspect(ada, "list");
+            ada.navigate("about:blank");
+
+            grace.getByLabel("About").selectOption(new SelectOption().setLabel("Price of Tripod"));
+            comment(grace, "@bob Is <b>this</b> the list price?");
+            assertThat(grace.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
+            // Events follow an edit after a second.
+            grace.waitForCondition(() -> grace.locator("#connection").innerText().equals("Locked"));
+            sample.kill();
+            grace.navigate("about:blank");
+        }
+        try (ChildProcess sample = run.start()) {
+            Page bob = logIn(sample.awaitLine("Open "), "bob");
+            bob.getByText("All requests").waitFor();
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread()
+                    .until(() -> bob.reload() != null && bob.locator("#inbox").isVisible());
+            assertThat(bob.locator("#inbox :is(a, p)")).hasText(new String[] {
+                "grace mentioned you on “Price of Tripod” in Survey kit <2031>", "@bob Is <b>this</b> the list price?"});
+            inspect(bob, "inbox");
+            bob.locator("#inbox a").click();
+            assertThat(bob.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
+            bob.navigate("about:blank");
+        }
+    }
+
+    private Page logIn(String address, String user) {
+        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1180, 720));
+        page.getByLabel("Username").fill(user);
+        enter(page.getByLabel("Password"), PASSWORD);
+        return page;
+    }
+
+    private static void createRequest(Page ada) {
+        List<Response> responses = new ArrayList<>();
+        ada.onResponse(responses::add);
+        button(ada, "New request").click();
+        assertThat(ada.locator("#connection")).hasText("Saved");
+        assertThat(headers(responses, "/importmap.js")).containsEntry("cache-control", "no-cache")
+                .doesNotContainKey("last-modified");
+        assertThat(headers(responses, "/thalweg-full.js")).containsEntry("content-encoding", "gzip")
+                .containsEntry("cache-control", "max-age=31536000, public, immutable");
+    }
+
+    private static Map<String, String> headers(List<Response> responses, String file) {
+        return responses.stream().filter(response -> response.url().endsWith(file)).findFirst().orElseThrow()
+                .allHeaders();
+    }
+
+    private static void fillIn(Page ada, Page grace) {
+        button(ada, "Submit").click();
+        assertThat(ada.getByLabel("Title", EXACT)).hasAccessibleDescription("Enter a title first.");
+        enter(ada.getByLabel("Title", EXACT), "Survey kit <2031>");
+        enter(ada.getByLabel("Needed by", EXACT), "2031-03-14");
+        ada.locator("#reason").fill(REASON);
+        addItem(ada, "Automatic level", "1", "1190.00");
+        addItem(ada, "Levelling staff, 5 m", "2", "64.50");
+        assertThat(grace.locator("#total")).hasText("Total: €1,319.00");
+        addItem(grace, "Tripod", "1", "11890");
+        assertThat(grace.getByLabel("Price", EXACT).last()).hasAccessibleDescription("The total is at most €10,000.");
+        assertThat(ada.getByLabel("Price", EXACT).last()).hasValue("0.00");
+        enter(grace.getByLabel("Price", EXACT).last(), "118.90");
+        assertThat(ada.locator("#total")).hasText("Total: €1,437.90");
+    }
+
+    private static void addItem(Page page, String article, String quantity, String price) {
+        button(page, "Add item").click();
+        enter(page.getByLabel("Article", EXACT).last(), article);
+        enter(page.getByLabel("Quantity", EXACT).last(), quantity);
+        enter(page.getByLabel("Price", EXACT).last(), price);
+    }
+
+    private static void discuss(Page ada, Page grace) {
+        grace.locator("#reason").evaluate("text => (text.focus(), text.setSelectionRange(4, 13))");
+        comment(grace, "Can it be repaired?");
+        button(ada, "Reply").click();
+        comment(ada, "The workshop says no.");
+        assertThat(grace.locator("article :is(q, p)"))
+                .hasText(new String[] {"old level", "grace Can it be repaired?", "ada The workshop says no."});
+        grace.getByLabel("Price", EXACT).last().focus();
+        assertThat(ada.locator(".thalweg-editor")).hasText("grace");
+        assertThat(ada.getByLabel("History")).containsText("ada commented");
+        assertThat(ada.getByLabel("History")).containsText("grace set the price of item 3 to “118.90”");
+    }
+
+    private static void keepAReply(Page ada, Page grace) {
+        Locator quantity = ada.getByLabel("Quantity", EXACT).first();
+        grace.getByLabel("Quantity", EXACT).first().click();
+        comment(grace, "Why not two?");
+        assertThat(quantity).hasAttribute("data-thalweg-threads", "1");
+        button(ada, "Reply").last().click();
+        ada.keyboard().type("One is");
+        button(grace, "Resolve").last().click();
+        assertThat(quantity).not().hasAttribute("data-thalweg-threads", "1");
+        button(grace, "Delete").click();
+        assertThat(ada.locator("article")).hasCount(1);
+        ada.keyboard().type(" enough.");
+        button(ada, "Send").click();
+        assertThat(grace.locator("article").last().locator(":is(q, p)"))
+                .hasText(new String[] {"Quantity of Automatic level", "ada One is enough."});
+        assertThat(quantity).hasAttribute("data-thalweg-threads", "1");
+    }
+
+    private static void approve(Page ada, Page grace) {
+        button(ada, "Submit").click();
+        assertThat(grace.locator("#reason")).isDisabled();
+        assertThat(button(ada, "Approve")).hasCount(0);
+        button(grace, "Approve").click();
+        for (Page page : List.of(ada, grace)) {
+            assertThat(page.locator("#connection")).hasText("Locked");
+        }
+        grace.getByLabel("About").selectOption("request");
+        comment(grace, "Please order it this week.");
+        assertThat(ada.locator("article q")).hasText(new String[] {"old level", "Quantity of Automatic level", "The request"});
+        assertThat(grace.getByLabel("History")).containsText("grace approved it");
+    }
+
+    private static void comment(Page page, String body) {
+        page.locator("[name=body]").fill(body);
+        button(page, "Send").click();
+    }
+
+    private static void enter(Locator control, String text) {
+        control.fill(text);
+        control.press("Enter");
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+    }
+
+    private static void inspect(Page page, String state) throws IOException {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/approval-" + state + ".png")));
+        Axe.findsNothingSerious(page, state);
+    }
+}

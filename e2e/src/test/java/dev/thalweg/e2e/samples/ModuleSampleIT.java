@@ -1,0 +1,130 @@
+package dev.thalweg.e2e.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.e2e.support.Samples;
+import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The TypeScript sample, compiled in strict mode against the declarations, with a client on the JVM. */
+@Tag("interop")
+class ModuleSampleIT {
+    private static final long LIMIT_SECONDS = 30;
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    static List<Path> versions() throws IOException {
+        return Samples.versions("module");
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aTerminalAndAProgramInJavaShareAPoll(Path version) throws Exception {
+        Samples.install("samples/module");
+        String url = browser.server().address("");
+        ContainerSchema schema = ContainerSchema.builder().object("votes", SharedOrMap.TALLY).build();
+        try (ChildProcess sample = Samples.run(version, "module", List.of("--url", url, "--name", "Ada"));
+                ThalwegClient bob = ThalwegClient.at(url, "tinylicious", new InsecureTokenProvider("12345", "Bob"),
+                        ChannelTypes.of(SharedOrMap.TALLY))) {
+            String document = sample.awaitLine("poll ");
+            sample.writeLine("tea");
+            sample.writeLine("coffee");
+            sample.awaitLine("votes coffee 1, tea 1");
+
+            Container container = bob.getContainer(document, schema).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            bob.connected(container).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            sample.awaitLine("Bob is here");
+            bob.run(() -> container.object("votes", SharedOrMap.TALLY).increment("tea", 2)).join();
+            sample.awaitLine("votes coffee 1, tea 3");
+            sample.writeLine("undo");
+            sample.awaitLine("taken back");
+
+            assertThat(sample.finish()).isZero();
+            assertThat(sample.awaitLine("final ")).isEqualTo("tea 3");
+        }
+    }
+
+    @Test
+    void aDocumentWithoutVotesIsReported() throws Exception {
+        Samples.install("samples/module");
+        String url = browser.server().address("");
+        try (ThalwegClient bob = ThalwegClient.at(url, new InsecureTokenProvider("12345", "Bob"))) {
+            bob.open("river-gauges").get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        }
+        try (ChildProcess sample = Samples.run("module", List.of("--url", url, "river-gauges"))) {
+            assertThat(sample.awaitLine(url + " says: ")).contains("votes");
+            assertThat(sample.finish()).isEqualTo(1);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void terminalsEditOffline(Path version) throws Exception {
+        Samples.install("samples/module");
+        String url = browser.server().address("");
+        String minutes = "minutes-" + UUID.randomUUID();
+        try (ChildProcess ada = online(version, List.of("minutes", "--url", url, "--name", "Ada", minutes));
+                ChildProcess bob = online(version, List.of("minutes", "--url", url, "--name", "Bob", minutes))) {
+            ada.writeLine("gauge 24");
+            bob.awaitLine("minutes gauge 24");
+            bob.writeLine("offline");
+            bob.awaitLine("now offline");
+            bob.writeLine("ford is dry");
+            bob.awaitLine("minutes gauge 24 / ford is dry");
+            ada.writeLine("gate shut");
+            bob.writeLine("online");
+            // The order of concurrent lines depends on the random names of the replicas.
+            await().atMost(Duration.ofSeconds(LIMIT_SECONDS)).untilAsserted(() -> assertThat(minutes(ada))
+                    .startsWith("minutes gauge 24 / ").contains("gate shut", "ford is dry").isEqualTo(minutes(bob)));
+            assertThat(ada.finish()).isZero();
+            assertThat(bob.finish()).isZero();
+            ada.awaitLine("final 3 lines");
+            bob.awaitLine("final 3 lines");
+        }
+    }
+
+    /* Terminals start one after another, because each compiles the sample, and would overwrite what the other runs. */
+    private static ChildProcess online(Path version, List<String> arguments) throws IOException {
+        ChildProcess terminal = Samples.run(version, "module", arguments);
+        terminal.awaitLine("now online");
+        return terminal;
+    }
+
+    private static String minutes(ChildProcess terminal) {
+        return terminal.log().lines().filter(line -> line.startsWith("minutes ")).reduce("", (earlier, last) -> last);
+    }
+
+    @Test
+    void tablesSynchronizeThroughTheService() throws Exception {
+        Samples.install("samples/module");
+        Path root = Path.of(System.getProperty("thalweg.root"));
+        String printed = ProcessCommand.of("node", Samples.MODULE_PROGRAMS.resolve("sessions.mjs").toString(),
+                root.resolve("web/target/module/thalweg-local.js").toString(), browser.server().address(""),
+                root.resolve("samples/module").toString()).run();
+        assertThat(JsonValue.parse(printed)).isEqualTo(JsonValue.parse("""
+                {"rows":[{"type":"insert_row","tbl":"todo","row_id":"a","values":[["title","boat"]]}],
+                "told":{"ada":{"at":3}},"gone":{},"states":["online","offline","connecting","online","closed"],
+                "kinds":"the document is of kind tables, not text","errors":["state","argument","state"]}"""));
+    }
+}

@@ -1,0 +1,363 @@
+package dev.thalweg.e2e.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.ConsoleMessage;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.PlaywrightException;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import dev.thalweg.testkit.browser.Browsers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+
+/**
+ * A JUnit extension for browser tests. It provides one browser and one service for all tests of this JVM, and pages
+ * that belong to one test.
+ *
+ * <p>A page that logs an error or throws an exception fails its test, unless the test has {@linkplain #expect
+ * announced} it. For a failed test, screenshots of its pages, their consoles and the logs of operations are saved in
+ * {@code e2e/target/failures}. Later tests get a new service, so that a second try finds no documents of the first.
+ */
+public final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestExecutionExceptionHandler {
+    private static final Path BUILT = Path.of(System.getProperty("thalweg.root"), "web", "target");
+    public static final Path CONFORMANCE = Path.of(System.getProperty("thalweg.root"), "tools/programs/target/conformance");
+    private static final Path OUTPUT = Path.of(System.getProperty("thalweg.root"), "e2e", "target");
+    private static final Shared SHARED = new Shared();
+    private static final double LIMIT_MILLIS = 40_000;
+    /* Playwright's default is 5 s, which starting a program can exceed on a busy machine. */
+    private static final double ASSERTION_MILLIS = 20_000;
+    private static final Browser.NewContextOptions PLAIN = new Browser.NewContextOptions().setViewportSize(1280, 900);
+    /** Browsers request this file whether a page has an icon or not. */
+    private static final Pattern NO_ICON = Pattern.compile("404.* at .*/favicon\\.ico");
+
+    /* Pages that can be reused. They show an almost empty page of the shared service. */
+    private static final Deque<Visit> LEFT = new ArrayDeque<>();
+
+    private final List<Visit> visits = new ArrayList<>();
+    private final List<Pattern> expected = new ArrayList<>();
+
+    /**
+     * The shared browser and servers, each started on first use. They are stopped when this JVM exits: JUnit closes its
+     * own stores after each class, because Surefire runs the classes one by one.
+     */
+    private static final class Shared {
+        private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+        private Browsers browsers;
+        private ServiceProcess server;
+        private final Map<Path, StaticServer> folders = new HashMap<>();
+
+        Browsers browsers() {
+            if (browsers == null) {
+                browsers = keep(Browsers.launchForTests());
+            }
+            return browsers;
+        }
+
+        ServiceProcess server() {
+            if (server == null) {
+                try {
+                    Path data = Files.createTempDirectory("thalweg-e2e");
+                    keep(() -> delete(data));
+                    server = keep(ServiceProcess.start(data));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+            return server;
+        }
+
+        void discardServer() {
+            if (server != null) {
+                server.kill();
+                server = null;
+            }
+        }
+
+        StaticServer serve(Path folder) {
+            assertThat(folder).as("built programs (compile them with mvn package, or ./dev interop)").isDirectory();
+            return folders.computeIfAbsent(folder, key -> {
+                try {
+                    return keep(StaticServer.of(folder));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+
+        private <T extends AutoCloseable> T keep(T resource) {
+            if (opened.isEmpty()) {
+                Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+            }
+            opened.push(resource);
+            return resource;
+        }
+
+        private void close() {
+            while (!opened.isEmpty()) {
+                try {
+                    opened.pop().close();
+                } catch (Exception | AssertionError e) {
+                    e.printStackTrace();
+                }
+            }
+        }
+    }
+
+    /**
+     * A page with its console messages.
+     *
+     * @param plain whether it was opened with default options and can be reused
+     */
+    private record Visit(BrowserContext context, Page page, List<String> console, List<String> errors, boolean plain) {}
+
+    /** Returns the shared service, which tests must not stop. */
+    public ServiceProcess server() {
+        return SHARED.server();
+    }
+
+    /**
+     * Opens the demo page of the shared service, if possible in a page of an earlier test: opening a new page takes
+     * three times as long as loading the demo. Tests that change the page's size or intercept requests open one of
+     * their own.
+     *
+     * @param query without question mark
+     * @param documentId empty for a new document
+     */
+    public DemoPage open(String query, String documentId) {
+        BrowserRetries.pageOpened();
+        Visit visit = LEFT.poll();
+        if (visit == null) {
+            visit = start(newContext(PLAIN), true);
+        } else {
+            visits.add(visit);
+        }
+        return open(visit.page(), server(), query, documentId);
+    }
+
+    /** Opens the demo page of a service. */
+    public DemoPage open(ServiceProcess server, String query, String documentId) {
+        return open(blank(PLAIN), server, query, documentId);
+    }
+
+    private DemoPage open(Page page, ServiceProcess server, String query, String documentId) {
+        page.navigate(server.address("/?latency=0&" + query + (documentId.isEmpty() ? "" : "#doc=" + documentId)));
+        return demo(page, "[data-rig]");
+    }
+
+    /**
+     * Loads a compiled program into a page of its own.
+     *
+     * @param name its file without the extension
+     */
+    public BrowserProgram program(String name, String target) {
+        assertThat(BUILT.resolve(name + "." + target)).isRegularFile();
+        // Any file that does not run a program.
+        return BrowserProgram.load(builtPage("/module/package.json", new Browser.NewContextOptions()), "/" + name,
+                target);
+    }
+
+    /** Loads the program that compares the browser with the JVM into a page of its own. */
+    public BrowserProgram conformance(String target) {
+        Page page = visit(SHARED.serve(CONFORMANCE).address("/conformance.wasm-runtime.js"),
+                new Browser.NewContextOptions());
+        return BrowserProgram.load(page, "/conformance", target);
+    }
+
+    /**
+     * Opens a file from the output of the web module.
+     *
+     * @param path relative to its {@code target}
+     */
+    public Page builtPage(String path, Browser.NewContextOptions options) {
+        return visit(SHARED.serve(BUILT).address(path), options);
+    }
+
+    /** Opens any page. */
+    public Page visit(String address, Browser.NewContextOptions options) {
+        Page page = blank(options);
+        page.navigate(address);
+        return page;
+    }
+
+    /** Opens an empty page. */
+    public Page blank(Browser.NewContextOptions options) {
+        return start(newContext(options), false).page();
+    }
+
+    private static BrowserContext newContext(Browser.NewContextOptions options) {
+        BrowserContext context = SHARED.browsers().browser().newContext(options);
+        context.setDefaultTimeout(LIMIT_MILLIS);
+        return context;
+    }
+
+    /** Starts another browser, whose data stay in a folder. Closing the result ends it. */
+    public BrowserContext withProfile(Path profile) {
+        BrowserContext context = SHARED.browsers().launchWithProfile(profile);
+        context.setDefaultTimeout(LIMIT_MILLIS);
+        return context;
+    }
+
+    /** Opens the address of a page in another tab of the same browser. */
+    public Page beside(Page first) {
+        Page page = start(first.context(), false).page();
+        page.navigate(first.url());
+        return page;
+    }
+
+    private Visit start(BrowserContext context, boolean plain) {
+        BrowserRetries.pageOpened();
+        Page page = context.newPage();
+        Visit visit = new Visit(context, page, new ArrayList<>(), new ArrayList<>(), plain);
+        visits.add(visit);
+        page.onConsoleMessage(message -> heard(visit, message));
+        page.onPageError(error -> {
+            visit.console().add("uncaught: " + error);
+            visit.errors().add("uncaught: " + error);
+        });
+        return visit;
+    }
+
+    /** Returns the demo in a page. */
+    public DemoPage demo(Page page, String selector) {
+        return demo(page, page.locator(selector));
+    }
+
+    /** Returns the demo in a page. */
+    public DemoPage demo(Page page, Locator locator) {
+        return new DemoPage(page, locator, OUTPUT.resolve("screenshots"));
+    }
+
+    /** Allows the page to log an error that matches an expression, for example when a server is stopped. */
+    public void expect(String regex) {
+        expected.add(Pattern.compile(regex));
+    }
+
+    /** Returns the console messages of all pages, as {@code type: text at place}. */
+    public List<String> console() {
+        return visits.stream().flatMap(visit -> visit.console().stream()).toList();
+    }
+
+    /** Returns the folder for logs and screenshots. */
+    public static Path output() {
+        return OUTPUT;
+    }
+
+    /** Deletes a folder. */
+    static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        Files.createDirectories(OUTPUT.resolve("screenshots"));
+        PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw withReport(context, failure);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        List<String> errors = visits.stream().flatMap(visit -> visit.errors().stream()).filter(error -> expected
+                .stream().noneMatch(pattern -> pattern.matcher(error).find())).toList();
+        try {
+            if (!errors.isEmpty() && context.getExecutionException().isEmpty()) {
+                AssertionError failure = new AssertionError("the browser reported errors:\n"
+                        + String.join("\n", errors));
+                withReport(context, failure);
+                throw failure;
+            }
+        } finally {
+            boolean passed = context.getExecutionException().isEmpty() && errors.isEmpty();
+            for (Visit visit : visits) {
+                if (passed && visit.plain() && visit.context().pages().equals(List.of(visit.page()))) {
+                    leave(visit);
+                } else {
+                    visit.context().close();
+                }
+            }
+            visits.clear();
+            expected.clear();
+            if (!passed) {
+                LEFT.forEach(visit -> visit.context().close());
+                LEFT.clear();
+                SHARED.discardServer();
+            }
+        }
+    }
+
+    /* Clears a page for the next test. */
+    private static void leave(Visit visit) {
+        Page page = visit.page();
+        page.navigate(SHARED.server().address("/health"));
+        JsonObject all = new JsonObject();
+        all.addProperty("origin", SHARED.server().address(""));
+        all.addProperty("storageTypes", "all");
+        CDPSession session = visit.context().newCDPSession(page);
+        session.send("Storage.clearDataForOrigin", all);
+        session.detach();
+        visit.console().clear();
+        visit.errors().clear();
+        LEFT.push(visit);
+    }
+
+    private void heard(Visit visit, ConsoleMessage message) {
+        String line = message.type() + ": " + message.text() + " at " + message.location();
+        visit.console().add(line);
+        if (message.type().equals("error") && !NO_ICON.matcher(line).find()) {
+            visit.errors().add(line);
+        }
+    }
+
+    private Throwable withReport(ExtensionContext context, Throwable failure) throws IOException {
+        String name = (context.getRequiredTestClass().getSimpleName() + " " + context.getParent()
+                .map(ExtensionContext::getDisplayName).orElse("") + " " + context.getDisplayName())
+                .replaceAll("[^A-Za-z0-9-]+", "-");
+        Path directory = OUTPUT.resolve("failures").resolve(name);
+        Files.createDirectories(directory);
+        StringBuilder report = new StringBuilder("kept in " + OUTPUT.getParent().getParent().relativize(directory));
+        for (int i = 0; i < visits.size(); i++) {
+            Visit visit = visits.get(i);
+            report.append("\n\npage ").append(i + 1).append(": ").append(visit.page().url()).append('\n');
+            try {
+                visit.page().screenshot(new Page.ScreenshotOptions().setFullPage(true)
+                        .setPath(directory.resolve("page-" + (i + 1) + ".png")));
+                for (Locator shown : visit.page().locator("[data-rig]").all()) {
+                    report.append(Snapshot.of(shown.evaluate(Snapshot.SCRIPT)).description()).append('\n');
+                }
+            } catch (PlaywrightException | AssertionError gone) {
+                report.append("cannot be looked at: ").append(gone.getMessage()).append('\n');
+            }
+            report.append("console:\n").append(String.join("\n", visit.console()));
+        }
+        Files.writeString(directory.resolve("report.txt"), report);
+        failure.addSuppressed(new AssertionError(report.toString()));
+        return failure;
+    }
+}
