@@ -53,7 +53,8 @@ public final class InMemoryService implements AutoCloseable {
         tokens = new TokenIssuer(InMemoryLink.TENANT, key);
         documents = LoopbackService.automatic(loop, ids, LoopbackOptions.DEFAULT);
         documents.replayWith(new InMemoryReplaying(ThalwegClient.allTypes(), loop, ids));
-        documents.onFailedCheck((id, cause) -> LOG.log(System.Logger.Level.WARNING, "a rule has failed for " + id, cause));
+        documents.onFailedCheck(
+                (id, cause) -> LOG.log(System.Logger.Level.WARNING, "a rule has failed for " + id, cause));
         localFirst = new EdgeService(
                 new EdgeSettings(Map.of(InMemoryLink.TENANT, List.of(Utf8.encode(key))), Integer.MAX_VALUE, 0),
                 new MemoryKeyValueStore(loop::execute), loop, ids::uuid,

@@ -119,7 +119,8 @@ public final class Projection<T> {
      */
     public static <T> Projection<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             Handler<T> handler) {
-        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, PAUSE, TIME_LIMIT, null);
+        return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, PAUSE, TIME_LIMIT,
+                null);
     }
 
     /** Returns a projection that passes on each edit instead of states. Not API. */

@@ -35,7 +35,8 @@ class InitialValueTest {
         record Review(@Identifier @Nullable String id, String state, List<String> actions, @Nullable String due) {}
     }
 
-    private static final DocumentType<SharedMap> FIRST = DocumentType.of(parts -> parts.object("notes", SharedMap.TYPE));
+    private static final DocumentType<SharedMap> FIRST = DocumentType
+            .of(parts -> parts.object("notes", SharedMap.TYPE));
     private static final DocumentType<TypedTree<Review>> SECOND = type(Review.class,
             new Review(null, "open", List.of("page")));
 

@@ -46,7 +46,7 @@ class RebaseScopeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {INSERTION, "{\"type\":1,\"pos1\":1,\"pos2\":3}",
-            "{\"type\":2,\"pos1\":1,\"pos2\":3,\"props\":{\"bold\":true}}"})
+        "{\"type\":2,\"pos1\":1,\"pos2\":3,\"props\":{\"bold\":true}}"})
     void theEditsOfOtherClientsAreStored(String operation) throws Exception {
         for (List<String> stated : List.of(List.<String>of(), Scopes.ALL)) {
             String id = service.create();

@@ -185,8 +185,8 @@ final class DatabaseStore extends DeviceStore {
             } catch (e) { return false; }""")
     private static native boolean isFirst(String key);
 
-    @JSBody(params = {"key", "separator"},
-            script = "return (localStorage.getItem(key) || '').split(separator).filter(Boolean);")
+    @JSBody(params = {"key",
+        "separator"}, script = "return (localStorage.getItem(key) || '').split(separator).filter(Boolean);")
     private static native String[] records(String key, String separator);
 
     @JSBody(params = "key", script = "return key.slice(-10) | 0;")

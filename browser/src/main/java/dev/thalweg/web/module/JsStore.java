@@ -123,8 +123,8 @@ final class JsStore {
                 streams -> Js.out(String.join("\n", streams))));
     }
 
-    @JSBody(params = {"client", "options", "tenant", "list"},
-            script = "client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list]; };")
+    @JSBody(params = {"client", "options", "tenant",
+        "list"}, script = "client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list]; };")
     private static native void offerListing(Object client, JSObject options, String tenant, Listing list);
 
     /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */

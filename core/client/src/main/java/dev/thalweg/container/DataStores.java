@@ -318,7 +318,8 @@ final class DataStores implements PendingOp.Owner {
     @Nullable
     JsonValue sequencedSnapshot(SharedObject<?, ?> object) {
         try {
-            return PositionalKernel.comparable(object.type().load(object.id(), replica, object.driver().summarize(), ids));
+            return PositionalKernel
+                    .comparable(object.type().load(object.id(), replica, object.driver().summarize(), ids));
         } catch (ProtocolException | IllegalStateException e) {
             return null;
         }

@@ -192,7 +192,8 @@ public final class DocumentVersions {
                 tree = copy.write(edit);
                 result = JsonObject.of("retained", JsonArray.ofStrings(RetainedContent.of(copy.result)));
             } catch (Throwable e) {
-                outcome.failed(Failure.permanent(422, "document " + documentId + " cannot be copied: " + e.getMessage()));
+                outcome.failed(
+                        Failure.permanent(422, "document " + documentId + " cannot be copied: " + e.getMessage()));
                 return;
             } finally {
                 container.dispose();

@@ -133,7 +133,8 @@ final class RecentCopies {
             return List.of();
         }
         List<Original> names = new ArrayList<>();
-        for (JsonValue member : edit.get("ops") instanceof JsonArray group ? group.values() : List.<JsonValue>of(edit)) {
+        for (JsonValue member : edit.get("ops") instanceof JsonArray group ? group.values()
+                : List.<JsonValue>of(edit)) {
             Original name = member instanceof JsonObject object ? Original.read(object) : null;
             if (name != null) {
                 names.add(name);

@@ -238,7 +238,8 @@ final class Replacing implements PendingOp.Owner {
         // After a restore, operations may name edits that the service has lost.
         return now != null && before != null && (!restored || channel.attachedAt() < 0)
                 && PositionalKernel.comparable(now).equals(
-                        expected.containsKey(channel) ? expected.get(channel) : previous.stores.sequencedSnapshot(before));
+                        expected.containsKey(channel) ? expected.get(channel)
+                                : previous.stores.sequencedSnapshot(before));
     }
 
     private void refuse(PendingOp edit, String reason) {
@@ -314,7 +315,8 @@ final class Replacing implements PendingOp.Owner {
     public void resubmit(PendingOp operation) {
         if (next != null) {
             PendingOp renamed = operation instanceof PendingOp.Repeated again
-                    && again.edit() instanceof PendingOp.Edit edit ? previous.connection.comments.rename(edit, next.user())
+                    && again.edit() instanceof PendingOp.Edit edit
+                            ? previous.connection.comments.rename(edit, next.user())
                             : null;
             next.submissions.submit(renamed == null ? operation : new PendingOp.Repeated(this, renamed));
         }

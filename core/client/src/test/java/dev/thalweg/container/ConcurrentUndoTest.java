@@ -148,7 +148,8 @@ class ConcurrentUndoTest {
 
     private void assertTextSettlesAs(String text) {
         rig.service.advance(20_000);
-        assertThat(List.of(first, second)).extracting(each -> get(each, SharedString.TYPE).getText()).containsOnly(text);
+        assertThat(List.of(first, second)).extracting(each -> get(each, SharedString.TYPE).getText())
+                .containsOnly(text);
     }
 
     @ParameterizedTest
@@ -480,7 +481,8 @@ class ConcurrentUndoTest {
         second.flush();
         rig.service.advance(20_000);
         assertThat(events).anyMatch(
-                event -> event instanceof ContainerEvent.Nacked nacked && nacked.nack().message().equals(Rebasing.OUTDATED));
+                event -> event instanceof ContainerEvent.Nacked nacked
+                        && nacked.nack().message().equals(Rebasing.OUTDATED));
         assertThat(second.dirty()).isFalse();
     }
 

@@ -30,7 +30,8 @@ final class FormUser implements AutoCloseable {
     }
 
     /** What {@code look} in {@code random.js} returns. The last three lists have what has happened since its last call. */
-    record View(String status, boolean settled, int merges, String active, List<Element> controls, List<Element> buttons,
+    record View(String status, boolean settled, int merges, String active, List<Element> controls,
+            List<Element> buttons,
             List<String> returnedValues, List<String> returnedWork, List<Value> typed, List<String> removed) {
         boolean inDraft() {
             return status.equals("Draft");
@@ -109,7 +110,8 @@ final class FormUser implements AutoCloseable {
             (view.inDraft() ? drafted : owed).put(typed.key(), typed);
             unfinished = typed;
         }
-        view.removed().forEach(row -> (view.inDraft() ? drafted : owed).keySet().removeIf(key -> key.startsWith(row + "/")));
+        view.removed()
+                .forEach(row -> (view.inDraft() ? drafted : owed).keySet().removeIf(key -> key.startsWith(row + "/")));
         if (!view.inDraft()) {
             if (before != null && view.merges() > before.merges()) {
                 owed.putAll(drafted);
@@ -119,7 +121,8 @@ final class FormUser implements AutoCloseable {
         view.returnedWork().forEach(work -> owed.values().removeIf(typed -> work.matches(
                 "(?s).*[:\"]" + typed.stored().value() + "[\",}].*")));
         // The user has seen the error, and the value of another user may replace this one.
-        owed.values().removeIf(typed -> !FormsRandomIT.isValid(typed) && !view.inDraft() && view.showsAsNotSaved(typed));
+        owed.values()
+                .removeIf(typed -> !FormsRandomIT.isValid(typed) && !view.inDraft() && view.showsAsNotSaved(typed));
         if (view.status().equals("Saved")) {
             assertThat(shown()).as("what the page of %s shows as saved", name).allMatch(accepted::contains);
         }

@@ -380,7 +380,8 @@ class FormsIT {
         ada.keyboard().type("2");
         ada.keyboard().press("Enter");
         assertEquals(List.of("saw", 125), ada.evaluate("[order.lines[999].article, order.lines[999].count]"));
-        assertEquals(true, ada.evaluate("""
+        assertEquals(true, ada.evaluate(
+                """
                 [...document.querySelectorAll("li [name=article]")].every((each, i) => each.value === order.lines[i].article)"""));
     }
 
@@ -450,12 +451,14 @@ class FormsIT {
                 }""");
         type(control(ada, "city"), "Bern");
         type(control(ada, "street"), "Mill");
-        ada.evaluate("() => void bindForm(document.forms.extras, { value: container.initialObjects.extras, container })");
+        ada.evaluate(
+                "() => void bindForm(document.forms.extras, { value: container.initialObjects.extras, container })");
         ada.keyboard().type(" Lane");
         enter(control(ada, "outside"), "near");
         control(ada, "sizes").selectOption(new String[] {"2", "3"});
         assertEquals(List.of(List.of(2, 3), "Ulm", "Mill Lane", "near"),
-                ada.evaluate("['sizes', 'city', 'street', 'outside'].map(key => container.initialObjects.extras.get(key))"));
+                ada.evaluate(
+                        "['sizes', 'city', 'street', 'outside'].map(key => container.initialObjects.extras.get(key))"));
         assertThat(control(ada, "city")).hasValue("Bern");
         assertThat(control(ada, "city")).hasAttribute("aria-invalid", "true");
         assertEquals(true, control(ada, "at").evaluate("control => control.validity.valid"));

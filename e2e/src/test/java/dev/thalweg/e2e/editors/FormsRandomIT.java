@@ -124,7 +124,8 @@ class FormsRandomIT {
         Path project = Samples.install("e2e/forms");
         TypeScriptSchema.of(TYPE).withFormats().write(project.resolve("target/random-schema.ts"));
         for (String page : PAGES) {
-            ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString(), page).limit(Duration.ofMinutes(10)).run();
+            ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString(), page)
+                    .limit(Duration.ofMinutes(10)).run();
         }
         browser.expect("WebSocket|net::ERR_|beforeunload");
         List<String> failures = new ArrayList<>();
@@ -170,7 +171,8 @@ class FormsRandomIT {
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
                 steps.add(user.name + " opens " + page + (withStore ? " with a store" : ""));
-                user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token), withStore, accepted, finished);
+                user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token), withStore, accepted,
+                        finished);
             }
             for (int i = 0; i < STEPS; i++) {
                 FormUser user = users.get(random.nextInt(2));
@@ -232,16 +234,17 @@ class FormsRandomIT {
 
     /** Replaces the text of a control by the beginning of a new value, and stays there. */
     private void type(FormUser user) {
-        pick(user.view.controls().stream().filter(control -> isText(control.key()) && control.enabled())).forEach(control -> {
-            user.click(control);
-            String key = user.look().active();
-            if (isText(key)) {
-                String text = (isNumber(key) ? "" : "t") + ++typed;
-                log(user, "types " + text + " into " + key);
-                user.page.keyboard().press("Control+a");
-                user.page.keyboard().type(text);
-            }
-        });
+        pick(user.view.controls().stream().filter(control -> isText(control.key()) && control.enabled()))
+                .forEach(control -> {
+                    user.click(control);
+                    String key = user.look().active();
+                    if (isText(key)) {
+                        String text = (isNumber(key) ? "" : "t") + ++typed;
+                        log(user, "types " + text + " into " + key);
+                        user.page.keyboard().press("Control+a");
+                        user.page.keyboard().type(text);
+                    }
+                });
     }
 
     private void goOnTyping(FormUser user) {
@@ -260,15 +263,16 @@ class FormsRandomIT {
     }
 
     private void choose(FormUser user) {
-        pick(user.view.controls().stream().filter(control -> !isText(control.key()) && control.enabled())).forEach(control -> {
-            log(user, "changes " + control.key());
-            user.click(control);
-            if (control.key().equals("/priority")) {
-                user.page.keyboard().press(control.value().equals("LOW") ? "ArrowDown" : "ArrowUp");
-                user.page.keyboard().press("Enter");
-                user.until("!document.querySelector('[role=listbox]')");
-            }
-        });
+        pick(user.view.controls().stream().filter(control -> !isText(control.key()) && control.enabled()))
+                .forEach(control -> {
+                    log(user, "changes " + control.key());
+                    user.click(control);
+                    if (control.key().equals("/priority")) {
+                        user.page.keyboard().press(control.value().equals("LOW") ? "ArrowDown" : "ArrowUp");
+                        user.page.keyboard().press("Enter");
+                        user.until("!document.querySelector('[role=listbox]')");
+                    }
+                });
     }
 
     private void draft(FormUser user) {
@@ -311,7 +315,8 @@ class FormsRandomIT {
                 assertThat(user.shown().stream().map(Value::key)).isEqualTo(stored.stream().map(Value::key).toList());
                 assertThat(user.shown()).as("the page of %s", user.name)
                         .allMatch(value -> stored.contains(value) || user.view.showsAsNotSaved(value));
-                assertThat(user.view.status().equals("Saved") || user.view.controls().stream().anyMatch(Element::invalid))
+                assertThat(
+                        user.view.status().equals("Saved") || user.view.controls().stream().anyMatch(Element::invalid))
                         .as("the page of %s says \"Saved\", or has an error", user.name).isTrue();
             }
         });

@@ -93,7 +93,8 @@ class ImagesIT {
                 new FilePayload("large.png", "image/png", new byte[100_001]), png(33));
         await("Before|[31]|After|[32]|[33]", ada, bob);
         ada.keyboard().type("End");
-        assertThat(errors(ada)).containsExactly("notes.png was not added: it is not a PNG, JPEG, GIF, WebP or AVIF image",
+        assertThat(errors(ada)).containsExactly(
+                "notes.png was not added: it is not a PNG, JPEG, GIF, WebP or AVIF image",
                 "large.png was not added: it has 100001 bytes, and the limit is 100000");
         ada.evaluate("""
                 async () => {
@@ -154,7 +155,8 @@ class ImagesIT {
         choose(rita, png(42));
         await("[42]Plan[41]", rita, ada);
         assertThat(attachments(rita, "lease")).isEmpty();
-        ada.evaluate("() => suggestions.list().forEach(({ id }, index) => suggestions[index ? 'accept' : 'decline'](id))");
+        ada.evaluate(
+                "() => suggestions.list().forEach(({ id }, index) => suggestions[index ? 'accept' : 'decline'](id))");
         await("Plan[41]", rita, ada);
         assertThat(errors(rita)).isEmpty();
 
@@ -169,7 +171,8 @@ class ImagesIT {
         press(rita, "ControlOrMeta+v");
         await("New|Plan[41]", ada);
         try (SharedDocument<SharedString> lease = backend.openExisting("lease", TYPE).join()) {
-            assertThat(lease.readBlob(new Handle(attachments(ada, "lease").getFirst())).join()).isEqualTo(png(41).buffer);
+            assertThat(lease.readBlob(new Handle(attachments(ada, "lease").getFirst())).join())
+                    .isEqualTo(png(41).buffer);
         }
     }
 
@@ -260,7 +263,8 @@ class ImagesIT {
         press(ada, "ControlOrMeta+z");
         await("One", ada);
 
-        ada.evaluate("""
+        ada.evaluate(
+                """
                 async () => editor.view.pasteHTML(
                     `<p>Two</p><img src="data:image/png;base64,${(await (await picture(64)).bytes()).toBase64()}">`)""");
         ada.locator("progress").waitFor();

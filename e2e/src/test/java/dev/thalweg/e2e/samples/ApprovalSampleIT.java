@@ -83,7 +83,8 @@ class ApprovalSampleIT {
             await().atMost(Duration.ofMinutes(1)).pollInSameThread()
                     .until(() -> bob.reload() != null && bob.locator("#inbox").isVisible());
             assertThat(bob.locator("#inbox :is(a, p)")).hasText(new String[] {
-                "grace mentioned you on “Price of Tripod” in Survey kit <2031>", "@bob Is <b>this</b> the list price?"});
+                "grace mentioned you on “Price of Tripod” in Survey kit <2031>",
+                "@bob Is <b>this</b> the list price?"});
             inspect(bob, "inbox");
             bob.locator("#inbox a").click();
             assertThat(bob.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
@@ -178,7 +179,8 @@ class ApprovalSampleIT {
         }
         grace.getByLabel("About").selectOption("request");
         comment(grace, "Please order it this week.");
-        assertThat(ada.locator("article q")).hasText(new String[] {"old level", "Quantity of Automatic level", "The request"});
+        assertThat(ada.locator("article q"))
+                .hasText(new String[] {"old level", "Quantity of Automatic level", "The request"});
         assertThat(grace.getByLabel("History")).containsText("grace approved it");
     }
 

@@ -348,7 +348,8 @@ class BoardSampleIT {
         assertThat(guest.locator(".suggestions .comment p")).hasText("Why <b>sign</b>?");
         guest.getByLabel("Reply to the suggestion").first().pressSequentially("It is safer.\n");
         editor.reload();
-        assertThat(editor.locator(".suggestions .comment p")).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
+        assertThat(editor.locator(".suggestions .comment p"))
+                .hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
         assertThat(editor.locator(".thread")).hasCount(0);
         select(editor, 15, 15);
         for (String step : List.of("Next Replace", "Next Add", "Next Replace", "Previous Add")) {
@@ -361,10 +362,11 @@ class BoardSampleIT {
         select(guest, 1, 5);
         guest.keyboard().press("Control+b");
         select(guest, 6, 9);
-        guest.getByLabel("Description").evaluate("(element) => { element.editor.commands.setLink({ href: '/keys' }); }");
+        guest.getByLabel("Description")
+                .evaluate("(element) => { element.editor.commands.setLink({ href: '/keys' }); }");
         button(guest, "Heading").click();
         assertThat(editor.locator(".change > span")).containsText(new String[] {"Sign the checksums. level: none → 2",
-                "Sign the checksums. type: paragraph → heading", "Sign Add bold", "the link: none → /keys"});
+            "Sign the checksums. type: paragraph → heading", "Sign Add bold", "the link: none → /keys"});
         assertThat(button(guest, "Accept all")).hasCount(0);
         check(editor, "suggested-formats");
         button(editor, "Accept all").click();

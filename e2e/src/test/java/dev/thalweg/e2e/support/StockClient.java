@@ -54,7 +54,8 @@ public final class StockClient implements AutoCloseable {
     }
 
     /** Starts a client with a limited heap, which is killed when it computes for 10 seconds without answering. */
-    public static StockClient startLimited(int port, String name, int heapMegabytes) throws IOException, InterruptedException {
+    public static StockClient startLimited(int port, String name, int heapMegabytes)
+            throws IOException, InterruptedException {
         String options = System.getenv().getOrDefault("NODE_OPTIONS", "") + " --max-old-space-size=" + heapMegabytes;
         StockClient client = start(command("stock.mjs", port).environment(Map.of("NODE_OPTIONS", options)), port, name);
         Thread.ofPlatform().daemon().name("watch-" + name).start(client::watch);

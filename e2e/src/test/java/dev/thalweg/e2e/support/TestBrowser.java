@@ -40,7 +40,8 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  */
 public final class TestBrowser implements BeforeEachCallback, AfterEachCallback, TestExecutionExceptionHandler {
     private static final Path BUILT = Path.of(System.getProperty("thalweg.root"), "web", "target");
-    public static final Path CONFORMANCE = Path.of(System.getProperty("thalweg.root"), "tools/programs/target/conformance");
+    public static final Path CONFORMANCE = Path.of(System.getProperty("thalweg.root"),
+            "tools/programs/target/conformance");
     private static final Path OUTPUT = Path.of(System.getProperty("thalweg.root"), "e2e", "target");
     private static final Shared SHARED = new Shared();
     private static final double LIMIT_MILLIS = 40_000;

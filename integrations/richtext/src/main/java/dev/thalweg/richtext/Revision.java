@@ -156,7 +156,8 @@ final class Revision {
         while (!stored.get(nextStored++).equals(last)) {
             Block between = stored.get(nextStored);
             if (omitted.contains(between) && between.hasUnknownContent()) {
-                plan.add(merged ? PlannedBlock.copy(between, plan.getLast().path) : PlannedBlock.keep(between, between.path));
+                plan.add(merged ? PlannedBlock.copy(between, plan.getLast().path)
+                        : PlannedBlock.keep(between, between.path));
             }
         }
     }

@@ -131,7 +131,8 @@ final class TextReviews {
                 mentions.merge(mention, 1, Integer::sum);
                 users.put(mention, user);
             }
-            tags(step.before()).values().forEach(tag -> tags.merge(SuggestionKeys.id(tag), -step.length(), Integer::sum));
+            tags(step.before()).values()
+                    .forEach(tag -> tags.merge(SuggestionKeys.id(tag), -step.length(), Integer::sum));
             for (JsonObject tag : tags(step.after()).values()) {
                 tags.merge(SuggestionKeys.id(tag), step.length(), Integer::sum);
                 added.put(SuggestionKeys.id(tag), tag);

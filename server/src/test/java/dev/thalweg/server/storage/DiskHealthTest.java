@@ -24,7 +24,8 @@ class DiskHealthTest {
                 Connection other = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("documents.sqlite"));
                 Statement statement = other.createStatement()) {
             statement.execute("BEGIN IMMEDIATE");
-            assertThatThrownBy(() -> store.write(List.of(new StoreWrite.Put(new DocumentKey("acme", "plan"), List.of()))))
+            assertThatThrownBy(
+                    () -> store.write(List.of(new StoreWrite.Put(new DocumentKey("acme", "plan"), List.of()))))
                     .isInstanceOf(StoreException.class);
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> "The service's database cannot be written".equals(store.writeHealth().problem()));

@@ -22,7 +22,8 @@ class OpenDocumentsTest {
         MemoryStore store = new MemoryStore();
         try (OpenDocuments documents = new OpenDocuments(store)) {
             for (String name : List.of("earlier", "later")) {
-                try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store);
+                try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
+                        store);
                         ThalwegClient client = ThalwegClient.at(server.address(),
                                 new InsecureTokenProvider("12345", "Ada"))) {
                     SharedDocument<SharedMap> plan = join(client.open("plan"));

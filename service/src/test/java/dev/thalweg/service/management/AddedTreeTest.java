@@ -49,8 +49,10 @@ class AddedTreeTest {
                 offline.connect();
                 get(offline.synced());
             }
-            assertThat(get(backend.migrate(Migration.of("visit", TYPE, id -> true, (id, tree) -> add(tree, "migrated"))))
-                    .changed()).isOne();
+            assertThat(
+                    get(backend.migrate(Migration.of("visit", TYPE, id -> true, (id, tree) -> add(tree, "migrated"))))
+                            .changed())
+                    .isOne();
             offline.connect();
             get(offline.synced());
 

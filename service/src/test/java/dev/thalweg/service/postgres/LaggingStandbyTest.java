@@ -3,7 +3,6 @@ package dev.thalweg.service.postgres;
 import static dev.thalweg.service.postgres.TestDatabase.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;

@@ -63,7 +63,8 @@ public final class RestartableServer implements AutoCloseable {
 
     /** Waits until this standby server has everything that another one has written. */
     public void awaitReplicationOf(RestartableServer primary) throws SQLException {
-        String position = TestDatabase.query(TestDatabase.plain(primary.settings()), "SELECT pg_current_wal_flush_lsn()");
+        String position = TestDatabase.query(TestDatabase.plain(primary.settings()),
+                "SELECT pg_current_wal_flush_lsn()");
         await().atMost(TestDatabase.START).until(() -> holds("pg_last_wal_replay_lsn() >= '" + position + "'"));
     }
 

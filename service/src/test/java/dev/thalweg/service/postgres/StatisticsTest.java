@@ -24,7 +24,8 @@ class StatisticsTest {
         try (PostgresDatabase database = PostgresDatabase.open(settings);
                 PostgresStore store = new PostgresStore(database)) {
             store.write(List.of(new Create(key, List.of(), "ref", 1), new Append(key,
-                    List.of(new LoggedMessage(1, false, "heron 1"), new LoggedMessage(2, false, "heron 2")), null, null)));
+                    List.of(new LoggedMessage(1, false, "heron 1"), new LoggedMessage(2, false, "heron 2")), null,
+                    null)));
             query(source, "ANALYZE thalweg.op");
             assertThat(query(source, SAMPLES)).isEqualTo("0");
 

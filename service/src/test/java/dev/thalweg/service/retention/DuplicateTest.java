@@ -117,7 +117,8 @@ class DuplicateTest {
         edit(ada, dossier -> dossier.list().root().add(TreeContent.of("fourth")));
         until(() -> backend.read(Dossier::shown).contains("[\"first\",\"second\",\"third\",\"fourth\"]"));
         assertThat(backend.<String>read(dossier -> dossier.objects()
-                .find(Handle.read(dossier.values().get("card")), SharedString.TYPE).orElseThrow().getText())).isEqualTo("new card");
+                .find(Handle.read(dossier.values().get("card")), SharedString.TYPE).orElseThrow().getText()))
+                .isEqualTo("new card");
         assertThat(get(plan.ada.<SharedMap, JsonValue>read("copy", notes, map -> map.get("title"))))
                 .isEqualTo(JsonValue.of("Copy"));
     }
@@ -136,11 +137,13 @@ class DuplicateTest {
             copy.comments.delete(threads.get(2));
             copy.text.removeText(5, 27);
         }));
-        assertThat(result.retained()).containsExactly("comments: the thread " + threads.get(1) + " may quote removed text");
+        assertThat(result.retained())
+                .containsExactly("comments: the thread " + threads.get(1) + " may quote removed text");
         assertThat(stored("review-2")).contains("otter-52", "About 5").doesNotContain("secret", "About 12", "around");
 
         try (ThalwegClient ben = ThalwegClient.at(ServiceEndpoint.at(plan.service.address(), "acme"),
-                new TokenIssuer("acme", VersionedPlan.KEY).provider(JsonObject.of("id", JsonValue.of("ben")), Scopes.ALL))) {
+                new TokenIssuer("acme", VersionedPlan.KEY).provider(JsonObject.of("id", JsonValue.of("ben")),
+                        Scopes.ALL))) {
             assertFails(ben.duplicate("review", "review-3", Review.TYPE, unchanged()), 422, "can only have comments");
             get(ben.duplicate("review", "review-3", Review.TYPE, copy -> threads.forEach(copy.comments::delete)));
         }

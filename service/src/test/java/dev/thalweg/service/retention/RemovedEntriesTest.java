@@ -87,10 +87,10 @@ class RemovedEntriesTest {
                 office.files.createSubDirectory("secret-folder").set("file", JsonValue.of("secret-file"));
                 office.text.insertText(0, "link", JsonObject.of("href", JsonValue.of("secret-attribute")));
             });
-            get(ada.ask((Office office, Outcome<PactOutcome> done) ->
-                    office.pacts.set("former pact", JsonValue.of("secret-pact"), done::succeeded)));
-            get(ada.ask((Office office, Outcome<PactOutcome> done) ->
-                    office.pacts.delete("former pact", done::succeeded)));
+            get(ada.ask((Office office, Outcome<PactOutcome> done) -> office.pacts.set("former pact",
+                    JsonValue.of("secret-pact"), done::succeeded)));
+            get(ada.ask(
+                    (Office office, Outcome<PactOutcome> done) -> office.pacts.delete("former pact", done::succeeded)));
             edit(ada, office -> {
                 List.of("secret-key", "card").forEach(office.registers::remove);
                 List.of("secret-count", "visits").forEach(office.counts::remove);

@@ -75,8 +75,10 @@ final class Device {
         copy.left.addAll(left);
         running.stream().filter(tab -> tab.device == this).forEach(tab -> copy.left.addAll(tab.intents.stored()));
         for (String stream : streams("")) {
-            disk.read(stream, 0, Integer.MAX_VALUE, Outcome.then(Outcome.ignored(), entries -> copy.disk.append(stream, 0,
-                    entries.stream().map(entry -> ((JournalEntry.Intact) entry).bytes()).toList(), Outcome.ignored())));
+            disk.read(stream, 0, Integer.MAX_VALUE,
+                    Outcome.then(Outcome.ignored(), entries -> copy.disk.append(stream, 0,
+                            entries.stream().map(entry -> ((JournalEntry.Intact) entry).bytes()).toList(),
+                            Outcome.ignored())));
         }
         return copy;
     }

@@ -119,7 +119,8 @@ final class Intents {
     /** Checks that the service had a reason to reject this very edit, and takes it back. */
     void rejected(RejectedEdit edit) {
         int batch = tab.container.batchOrder().rejected();
-        Change known = pending.stream().filter(change -> change.hasBatch(tab.container, batch)).findFirst().orElse(null);
+        Change known = pending.stream().filter(change -> change.hasBatch(tab.container, batch)).findFirst()
+                .orElse(null);
         Link.Refusal refusal = tab.link.refusals.get(edit.reason());
         List<Change> candidates = known == null ? sendable() : List.of(known);
         edit.edits().forEach(each -> rejected.addAll(Oracle.namesIn(each.operation().toJson())));

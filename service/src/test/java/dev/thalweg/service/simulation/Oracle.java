@@ -366,7 +366,8 @@ final class Oracle {
             if (item.arrived && author.restore() == null
                     && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name),
                             after.lineage(entry))
-                    && !any((change, place) -> change.reverts && change.writes.contains(place), List.of(entry.place()))) {
+                    && !any((change, place) -> change.reverts && change.writes.contains(place),
+                            List.of(entry.place()))) {
                 resent = true;
                 excuse(View.isKey(entry.place()) ? Excuse.WRITTEN_AGAIN : Excuse.EDITED_AGAIN,
                         hasMissed(item.arrivedAt)
@@ -397,7 +398,8 @@ final class Oracle {
 
         /* Returns whether the author's page has stopped before a message, and cannot catch up for lack of history. */
         private boolean hasMissed(int message) {
-            return author.tab() != null && author.tab().isOutdated() && author.tab().container.sequenceNumber() < message;
+            return author.tab() != null && author.tab().isOutdated()
+                    && author.tab().container.sequenceNumber() < message;
         }
 
         private void checkCells(Item line) {
@@ -507,7 +509,8 @@ final class Oracle {
         View last = latest();
         overwritten.forEach((key, undo) -> excuse(Excuse.OVERWRITTEN,
                 undo.tab.program.ended() || undo.container.disposed() || !undo.tab.link.refusals.isEmpty()
-                        || undo.tab.link.restricted, NOTHING_VANISHES,
+                        || undo.tab.link.restricted,
+                NOTHING_VANISHES,
                 () -> "an undo has overwritten a concurrent value of " + key));
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");

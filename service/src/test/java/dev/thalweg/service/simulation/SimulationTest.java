@@ -76,7 +76,8 @@ class SimulationTest {
                 assertThat(Simulation.firstFailure(seed, 1)).as("a seed that fails without a fault").isNegative();
                 early += seed - FIRST < USUAL_SEEDS ? 1 : 0;
             }
-            Files.writeString(REPORT, fault.name() + ": " + (seed < 0 ? "not found" : seed - FIRST + 1 + " seeds") + "\n",
+            Files.writeString(REPORT,
+                    fault.name() + ": " + (seed < 0 ? "not found" : seed - FIRST + 1 + " seeds") + "\n",
                     StandardOpenOption.APPEND);
         }
         Files.writeString(REPORT, "Of " + faults.size() + " faults, " + USUAL_SEEDS + " seeds find " + early + ", and "

@@ -37,8 +37,9 @@ public final class Licences {
      */
     public static void main(String[] arguments) throws IOException {
         Path repository = Path.of(arguments[1]);
-        StringBuilder list = new StringBuilder("This jar contains the following libraries. The text of the Apache License"
-                + " 2.0 is in META-INF/LICENSE.\n\n");
+        StringBuilder list = new StringBuilder(
+                "This jar contains the following libraries. The text of the Apache License"
+                        + " 2.0 is in META-INF/LICENSE.\n\n");
         Map<String, List<String>> librariesByText = new LinkedHashMap<>();
         for (Path jar : Stream.of(arguments[0].split(File.pathSeparator, -1)).map(Path::of).sorted().toList()) {
             if (!jar.startsWith(repository) || jar.startsWith(repository.resolve("dev/thalweg"))) {
@@ -82,7 +83,8 @@ public final class Licences {
         String[] parts = library.split(":", -1);
         String pom = new String(Files.readAllBytes(repository.resolve(
                 Path.of(parts[0].replace('.', '/'), parts[1], parts[2], parts[1] + "-" + parts[2] + ".pom"))), UTF_8);
-        List<String> names = elements(pom, "license").stream().flatMap(each -> elements(each, "name").stream()).toList();
+        List<String> names = elements(pom, "license").stream().flatMap(each -> elements(each, "name").stream())
+                .toList();
         List<String> parent = elements(pom, "parent");
         return !names.isEmpty() || parent.isEmpty() ? names
                 : declared(repository, String.join(":", Stream.of("groupId", "artifactId", "version")

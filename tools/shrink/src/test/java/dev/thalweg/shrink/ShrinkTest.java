@@ -70,7 +70,8 @@ class ShrinkTest {
                 let a_all = $n => [$n === null, $n < 3, -4 >= $n, $n + -5 | 0, $n + -6, $n >>> 7 | 0, $n >>> 32 | 0];
                 export { a_all as all };
                 """);
-        assertThat(small).contains("===null,", "<3,", "<=-4,", "-5|0,", "+-6,", ">>>7,", ">>>32|0").doesNotContain("+-5");
+        assertThat(small).contains("===null,", "<3,", "<=-4,", "-5|0,", "+-6,", ">>>7,", ">>>32|0")
+                .doesNotContain("+-5");
     }
 
     @Test

@@ -100,7 +100,8 @@ public final class WriteHealth implements AutoCloseable {
     public synchronized void failed(Problem found) {
         if (problem == null && !closed) {
             LOG.log(System.Logger.Level.ERROR,
-                    found.reason() + ". Clients keep their edits until it can be written again. Cause: " + found.cause());
+                    found.reason() + ". Clients keep their edits until it can be written again. Cause: "
+                            + found.cause());
         }
         problem = found.reason();
         doubt();

@@ -46,7 +46,8 @@ final class PostgresWriter implements AutoCloseable {
         append = connection.prepareStatement(AppendRows.SQL);
         appendOne = connection.prepareStatement(AppendRows.SQL_ONE);
         create = connection
-                .prepareStatement("INSERT INTO document (tenant, id, created, epoch) VALUES (?, ?, ?, ?) RETURNING key");
+                .prepareStatement(
+                        "INSERT INTO document (tenant, id, created, epoch) VALUES (?, ?, ?, ?) RETURNING key");
         find = connection
                 .prepareStatement("SELECT created, key, epoch, head FROM document WHERE tenant = ? AND id = ?");
         touch = connection.prepareStatement(

@@ -41,12 +41,12 @@ public final class Copies {
         }
         noteBeside(run, sequenceNumber, false);
         noteBeside(run, sequenceNumber, true);
-        for (; left != null && isNew(left) && (left.neighbour == null || left.follows);
-                left = RunTree.nearest(left, Item.SHOWN, false)) {
+        for (; left != null && isNew(left)
+                && (left.neighbour == null || left.follows); left = RunTree.nearest(left, Item.SHOWN, false)) {
             setNeighbour(left, run, false);
         }
-        for (Run last = run; right != null && isNew(right) && right.neighbour == null;
-                right = RunTree.adjacent(right, true)) {
+        for (Run last = run; right != null && isNew(right)
+                && right.neighbour == null; right = RunTree.adjacent(right, true)) {
             last = lastUnit(last);
             setNeighbour(right, last, true);
         }

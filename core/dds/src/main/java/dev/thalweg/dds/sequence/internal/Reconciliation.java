@@ -78,8 +78,8 @@ public final class Reconciliation {
     /* Returns the copy of the nearest units that were removed on one side of a pending run and are back, or null. */
     private static @Nullable Run returned(Run run, boolean forward) {
         Run neighbour = Objects.requireNonNull(run.neighbour);
-        for (Run each = forward == run.follows ? RunTree.adjacent(neighbour, forward) : neighbour;
-                each != null && each.live == 0; each = RunTree.adjacent(each, forward)) {
+        for (Run each = forward == run.follows ? RunTree.adjacent(neighbour, forward) : neighbour; each != null
+                && each.live == 0; each = RunTree.adjacent(each, forward)) {
             Run copy = each;
             while (copy.live == 0 && copy.copy != null) {
                 copy = copy.copy;
@@ -100,7 +100,8 @@ public final class Reconciliation {
             // The copy stays, but goes behind what others have inserted before the original since.
             Run left = copy;
             for (Run run : neighbours) {
-                if (run.belongsBefore(original) && RunTree.compare(left, run) < 0 && RunTree.compare(run, original) < 0) {
+                if (run.belongsBefore(original) && RunTree.compare(left, run) < 0
+                        && RunTree.compare(run, original) < 0) {
                     left = run;
                 }
             }
@@ -162,8 +163,8 @@ public final class Reconciliation {
     private static void moveInsertions(Sequence sequence, Run from, Run to) {
         List<Run> runs = new ArrayList<>();
         Stamp removal = to.firstRemoval();
-        for (Run run = RunTree.adjacent(from, true); run != null && run != to && run.pending();
-                run = RunTree.adjacent(run, true)) {
+        for (Run run = RunTree.adjacent(from, true); run != null && run != to
+                && run.pending(); run = RunTree.adjacent(run, true)) {
             if (run.shown > 0 || run.copy == null && (removal == null || removal.order < run.insertion.order)) {
                 runs.add(run);
             }
@@ -184,7 +185,8 @@ public final class Reconciliation {
         addPending(withRemovals ? from.removals : null, stamps);
         for (Stamp stamp : stamps) {
             // An undo and its redo cancel out, and leave alone what another client has brought back.
-            boolean redo = from.overtaken && from.pending() && stamp.undoes && stamp.edit instanceof SequenceEdit.Remove;
+            boolean redo = from.overtaken && from.pending() && stamp.undoes
+                    && stamp.edit instanceof SequenceEdit.Remove;
             if (!redo && !to.has(stamp)) {
                 sequence.stamp(to, stamp);
             }

@@ -119,7 +119,8 @@ public final class Run extends Item {
     boolean belongsBefore(Run tombstone) {
         // A copy of the neighbour stands before it, and may have been removed again.
         return neighbour != null
-                && (neighbour.newest() == tombstone ? !follows : RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1));
+                && (neighbour.newest() == tombstone ? !follows
+                        : RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1));
     }
 
     /** Returns whether its {@link #neighbour} may still return. */

@@ -271,7 +271,8 @@ public final class Sequence {
     /* The edits go from right to left. */
     private void acknowledgeInsertion(Stamp stamp, View view, int sequenceNumber) {
         List<SequenceEdit> sent = stamp.sent();
-        @Nullable Run[] lefts = new Run[sent.size()];
+        @Nullable
+        Run[] lefts = new Run[sent.size()];
         for (int splits = -1; splits != tree.chainSplits;) {
             splits = tree.chainSplits;
             for (int i = lefts.length - 1; i >= 0; i--) {

@@ -13,7 +13,8 @@ public sealed interface SequenceEdit {
      * @param original the units of which these are a copy
      */
     record Insert(int position, Object content, int length, JsonObject properties, @Nullable Original original)
-            implements SequenceEdit {
+            implements
+                SequenceEdit {
         /** Inserts new units. */
         public Insert(int position, Object content, int length, JsonObject properties) {
             this(position, content, length, properties, null);

@@ -82,7 +82,8 @@ public final class HistoryLimits {
     }
 
     /** Throws as for a missing object if a token may not read it. */
-    public void require(DocumentKey key, List<String> scopes, String id) throws Refusal, StoreException, ProtocolException {
+    public void require(DocumentKey key, List<String> scopes, String id)
+            throws Refusal, StoreException, ProtocolException {
         if (!permits(key, scopes, id)) {
             throw new Refusal(404, "No such object: " + id);
         }

@@ -19,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param response receives that of the owner
  */
-public record LockCall(TokenClaims claims, Loop loop, CompletableFuture<ConnectError> response) implements Newcomer, Peer {
+public record LockCall(TokenClaims claims, Loop loop,
+        CompletableFuture<ConnectError> response) implements Newcomer, Peer {
     @Override
     public Peer peer() {
         return this;
