@@ -61,7 +61,7 @@ class JavaLangTest {
         assertThat(Shrink.shrink(PROGRAM + BUILDS.formatted("")))
                 .doesNotContain("Uint16Array")
                 .containsPattern("\\.(\\w)\\+=String\\.fromCharCode")
-                .containsPattern("\\w\\.(\\w)\\.length&&\\(\\w\\.\\1=\\w\\.\\1\\.slice\\(0,5\\)\\)");
+                .containsPattern("\\w\\.(\\w)\\.length>9&&\\(\\w\\.\\1=\\w\\.\\1\\.slice\\(0,5\\)\\)");
     }
 
     @Test
