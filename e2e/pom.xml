@@ -170,6 +170,10 @@
           <runOrder>reversealphabetical</runOrder>
           <!-- docs/decisions/tests.md -->
           <rerunFailingTestsCount>1</rerunFailingTestsCount>
+          <systemPropertyVariables>
+            <!-- Both services are on the class path, and Logback would complain that each configures it. -->
+            <logback.statusListenerClass>ch.qos.logback.core.status.NopStatusListener</logback.statusListenerClass>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>

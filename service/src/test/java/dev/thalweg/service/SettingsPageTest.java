@@ -36,7 +36,8 @@ class SettingsPageTest {
               A switch is `true` or `on`, `false` or `off`.
             - `NAME_FILE` or `NAME-file` names a file that contains the value, for example
               `THALWEG_ADMINISTRATOR_KEY_FILE=/run/secrets/key`.
-            - The service does not start with an unknown or invalid setting, and names a similar one.
+            - The service does not start with an unknown or invalid setting, and names a similar one. It ignores the variables of the
+              Spring Boot starter, such as `THALWEG_KEY`.
 
             """;
 
