@@ -185,6 +185,7 @@ export function attachedImages(options: ImageOptions): Plugin {
             const { tr, schema } = view.state;
             const behind = insert(tr, imageNode(schema).create({ ...ended.attrs, src }), position);
             view.dispatch(tr.setMeta(key, { ended, behind }));
+            queueMicrotask(() => endUndoStep(view.state));
             if (!tr.docChanged || key.getState(view.state)?.some((each) => each.upload === ended)) {
                 throw new Error("the editor does not accept it at this place");
             }
