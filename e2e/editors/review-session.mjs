@@ -1,7 +1,7 @@
 // Two editors and two reviewers work on one text in Tiptap at random. It runs in jsdom and in browsers.
 import { Editor } from "@tiptap/core";
 import { TableKit } from "@tiptap/extension-table";
-import { EditorState, TextSelection } from "@tiptap/pm/state";
+import { EditorState, Selection, TextSelection } from "@tiptap/pm/state";
 import { __pastedCells, cellAround, CellSelection, fixTables, handlePaste as pasteCells, inSameTable, isInTable, nextCell } from "@tiptap/pm/tables";
 import StarterKit from "@tiptap/starter-kit";
 import { SharedString, ThalwegClient } from "thalweg/full";
@@ -55,6 +55,13 @@ function canPasteCells({ doc, selection }, slice) {
         check(fixTables(state) === undefined, `the table is invalid: ${error.message}`);
         return false;
     }
+}
+
+/* Tiptap throws for Enter over a heading and the start of a list. This tries a key without any of Thalweg's code. */
+async function failsInTiptap({ doc, selection }, input, key, error) {
+    const editor = new Editor({ element: document.body.appendChild(document.createElement("div")), extensions: EXTENSIONS, content: doc.toJSON() });
+    editor.view.dispatch(editor.state.tr.setSelection(Selection.fromJSON(editor.state.doc, selection.toJSON())));
+    return input.press(editor, key).then(() => false, ({ message }) => message === error.message).finally(() => closeEditor({ editor }));
 }
 
 function decision(user, ids, accept) {
@@ -126,7 +133,15 @@ class Session {
         const key = this.pick(["Backspace", "Backspace", "Delete", "Enter", "Enter", "Control+b"]);
         const neighbor = key === "Backspace" ? $from.nodeBefore?.text?.at(-1) : key === "Delete" ? $from.nodeAfter?.text?.[0] : "";
         this.log.push(`  ${key}`);
-        await this.input.press(user.editor, key);
+        const { state } = user.editor;
+        try {
+            await this.input.press(user.editor, key);
+        } catch (error) {
+            state.doc.check();
+            if (!user.editor.state.doc.eq(state.doc) || !await failsInTiptap(state, this.input, key, error)) {
+                throw error;
+            }
+        }
         return { selected: empty ? lettersIn(neighbor ?? "") : selected };
     }
 

@@ -246,3 +246,43 @@ test("a reviewer's new words outlive the rejection of a format in the same comma
     reviewer.rejected.length = 0;
     await expect("<h1>Plum tart</h1><p>Soup</p>", "<h1>Warm Plum tart</h1><p>Soup</p>");
 });
+
+test("an editor's offline deletion of their own insertion is a suggestion if that was accepted meanwhile", async (t) => {
+    const { ada, reviewer: bob, expect } = await withPear(t, "bob");
+    await bob.at("Plum|Pear", "Pear|");
+    bob.container.disconnect();
+    await bob.press("Backspace");
+    ada.suggestions.acceptAll();
+    await ada.container.synced();
+    bob.container.connect();
+    await bob.container.connected().then(() => bob.container.synced()).catch(() => {});
+    bob.rejected.length = 0;
+    await expect("<p>Pear tart</p><p>Soup</p>", "<p> tart</p><p>Soup</p>");
+});
+
+test("no highlight stays in the last cell of a table when its deletion is accepted", async (t) => {
+    const { ada, reviewer, expect } = await open(t, PRICES.replace("7", ""));
+    await reviewer.at("Cake|");
+    reviewer.editor.commands.deleteRow();
+    await ada.at("Cake|");
+    await ada.type("s");
+    await ada.at("|Cakes", "Cakes|");
+    await ada.press("Backspace");
+    ada.suggestions.acceptAll();
+    const rest = tableOf(["Tea", "4"], ["", ""]);
+    await expect(rest, rest);
+});
+
+test("no highlight stays on words that were split and joined at once", async (t) => {
+    const { ada, reviewer, expect } = await open(t, MENU);
+    await reviewer.at("|Plum", "Plum|");
+    await reviewer.press("Backspace");
+    await ada.at("Pl|um");
+    ada.editor.commands.splitBlock();
+    ada.editor.commands.joinBackward();
+    await reviewer.at("tart|");
+    await reviewer.press("Backspace");
+    await ada.at("|Soup");
+    ada.suggestions.declineAll();
+    await expect(MENU, MENU);
+});

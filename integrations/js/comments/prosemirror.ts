@@ -2,6 +2,7 @@
 
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
+import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
 import { anchorsOf } from "./shared.js";
@@ -60,7 +61,7 @@ function corrected(state: EditorState, { comments, decorations }: Highlights, th
         }
     }
     const removed = wrong.size === 0 ? [] : decorations.find(undefined, undefined, (spec) => wrong.has(spec.thread as string));
-    return removed.length + added.length === 0 ? undefined : decorations.remove(removed).add(state.doc, added);
+    return removed.length + added.length === 0 ? undefined : withoutDecorations(decorations, state.doc, removed).add(state.doc, added);
 }
 
 /**

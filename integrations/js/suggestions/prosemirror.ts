@@ -5,6 +5,7 @@ import { Plugin, PluginKey, Selection, TextSelection, type Command, type EditorS
 import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
 import { growthOf, transformPosition } from "../internal/edits.js";
+import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { decorationsOf, type AuthorColors, type Spec } from "./decorations.js";
@@ -82,8 +83,8 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     // Removing a duplicate also removes the decoration that equals it.
     const again = new Set(wrong.map(identity).filter((each) => wanted.has(each)));
     again.forEach((each) => missing.set(each, wanted.get(each)!));
-    return wrong.length + missing.size === 0 ? undefined
-        : decorations.remove(shown.filter((decoration) => again.has(identity(decoration))).concat(wrong)).add(state.doc, [...missing.values()]);
+    const removed = shown.filter((decoration) => again.has(identity(decoration))).concat(wrong);
+    return wrong.length + missing.size === 0 ? undefined : withoutDecorations(decorations, state.doc, removed).add(state.doc, [...missing.values()]);
 }
 
 /**
@@ -123,7 +124,9 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
                     const at = (offset: number) => toEditorPosition(state, Math.min(offset, runs.text.length))!;
                     // The pilcrow for a marker depends on the character before it.
                     const reach = edited && runs.within(edited.to, edited.to + 1)[0]?.span?.attributes?.$block !== undefined ? 1 : 0;
-                    const range = edited ? hull(changed, at(edited.from), at(edited.to + reach)) : changed;
+                    // A table stays the same in the editor if its last cell is removed, because readers add an empty one.
+                    const back = edited && edited.from > 0 && !state.doc.resolve(at(edited.from)).parent.inlineContent ? 1 : 0;
+                    const range = edited ? hull(changed, at(edited.from - back), at(edited.to + reach)) : changed;
                     edited = undefined;
                     if (changed) {
                         checked.add(changed);

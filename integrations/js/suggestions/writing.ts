@@ -3,7 +3,7 @@
 import type { Span } from "../internal/blocks.js";
 import { consumed } from "../internal/edits.js";
 import { isSuggestionKey } from "../internal/suggested.js";
-import type { CollaborativeText, Edit } from "../thalweg-local.js";
+import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { markOfKind } from "./inherited.js";
 import { DECIDED, DELETION, FORMAT, marksOf, type Mark } from "./tags.js";
 
@@ -37,11 +37,16 @@ const clearing = (edits: readonly Edit[]): Edit[] => edits.map((edit) => ({
     ...("attributes" in edit && edit.attributes?.[DECIDED] !== undefined && { attributes: { [DECIDED]: null } }),
 }));
 
-/** Makes the service reject the batch unless the characters that some edits change still have the tags that a function chooses. */
-export function requirePending(text: CollaborativeText, edits: readonly Edit[], origin: unknown, choose: (mark: Mark, edit: Edit) => boolean): void {
+/**
+ * Makes the service reject the batch unless the characters that some edits change still have the tags that a function chooses.
+ *
+ * @param changes are made to these characters before the service looks for the tags
+ */
+export function requirePending(text: CollaborativeText, edits: readonly Edit[], origin: unknown, choose: (mark: Mark, edit: Edit) => boolean,
+    changes: Attributes = {}): void {
     const named = annotations(text, edits, (edit, { attributes }) => {
         const mark = marksOf(attributes).find((each) => choose(each, edit));
-        return mark && { [DECIDED]: { id: mark.tag.id } };
+        return mark && { ...changes, [DECIDED]: { id: mark.tag.id } };
     });
     if (named.some((edit) => "attributes" in edit)) {
         text.apply(named, { origin });
@@ -90,7 +95,8 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
     if (removals.some((edit) => "delete" in edit)) {
         endBatch();
         if (canEdit) {
-            requirePending(text, removals, origin, ({ kind }) => kind === "insertion");
+            // The deletion has the id of the insertion, and would pass for it.
+            requirePending(text, removals, origin, ({ kind }) => kind === "insertion", { [DELETION + author.id]: null });
         }
         text.apply(removals, { origin });
         endBatch();
