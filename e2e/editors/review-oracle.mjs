@@ -104,6 +104,8 @@ export class Oracle {
             const remaining = before.letters.filter(({ inserted, struck }) => !(action.accept ? struck.some(isDecided) : isDecided(inserted)));
             sameElements(after.exported, remaining.filter(({ inserted }) => !inserted || isDecided(inserted)).map(({ letter }) => letter), "wrongly decided");
             requireNone(after.ids.filter(isDecided), "still pending");
+            // Another user can accept the insertion of such a letter before its accepted deletion arrives.
+            before.letters.filter(({ struck }) => action.accept && struck.some(isDecided)).forEach(({ letter }) => this.#deleted.add(letter));
         } else if (kind === "undo" && direct) {
             requireNone([...entered, ...left].filter((letter) => !undoable.has(letter)), "undo has changed letters of others");
         } else if (!direct) {

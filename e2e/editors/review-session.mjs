@@ -297,6 +297,9 @@ export async function review(seed, input, steps = 40) {
                 // The service rejects a direct undo of a suggestion or a decision if that suggestion has changed since.
                 check(!alone || user.rejected.length === 0 || action?.kind === "undo" && action.direct, `rejected without a concurrent edit: ${user.rejected}`);
                 await exchange();
+            } else {
+                // Each action of a user is a task of its own. Otherwise two of them could become one batch.
+                await new Promise((resolve) => setTimeout(resolve));
             }
         };
         const setOnline = (user, online) => {
