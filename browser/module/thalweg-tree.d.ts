@@ -215,7 +215,7 @@ export class TreeViewConfiguration<const S = ImplicitFieldSchema> {
     constructor(options: { readonly schema: S & ImplicitFieldSchema });
     /**
      * @param options.initial what views show while the document has no content for the tree. The first edit stores it.
-     *        Clients that have the same value keep their edits, whoever is first
+     *        Clients that have the same value keep their edits, in any order
      */
     constructor(options: { readonly schema: S & ImplicitFieldSchema; readonly initial: InsertableContent<S> });
     readonly schema: S;

@@ -73,7 +73,7 @@ export class Oracle {
     /* The letters that were typed directly or accepted, and those that may leave the export. */
     #permitted;
     #deleted = new Set();
-    /* The letters that somebody has typed, and nobody has removed. */
+    /* The letters that were typed and not removed. */
     #stored;
     /* For each user, the letters that their undo may add to the export or remove from it. */
     #undoable = new Map();
@@ -126,7 +126,7 @@ export class Oracle {
         const moved = kind === "move" ? selected : [];
         const changed = [...minus(keysOf(after), keysOf(before)), ...minus(keysOf(before), keysOf(after))].map((key) => key[0]);
         [...left, ...(direct ? moved : [])].forEach((letter) => this.#deleted.add(letter));
-        // Somebody else can accept a letter before its direct deletion arrives.
+        // Another user can accept a letter before its direct deletion arrives.
         minus(before.stored, after.stored).forEach((letter) => {
             this.#stored.delete(letter);
             if (direct && kind !== "decision") {

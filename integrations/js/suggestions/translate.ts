@@ -239,7 +239,7 @@ export function translateReversal(text: CollaborativeText, edits: readonly Rever
     for (const edit of edits) {
         if ("insert" in edit) {
             if (edit.lost) {
-                // Otherwise somebody has deleted or moved these characters, and has not accepted their deletion.
+                // Otherwise a user has deleted or moved these characters, and has not accepted their deletion.
                 if (!marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && strikes(tag.id))) {
                     translator.add(edit.lost);
                 }

@@ -67,7 +67,7 @@ final class RecentCopies {
         if (!bringsBack(operation, names)) {
             return null;
         }
-        // Whoever has not seen a removal may have edited or removed the same units.
+        // A client that has not seen a removal may have edited or removed the same units.
         int removal = removal(names);
         String path = operation.path();
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {

@@ -289,7 +289,7 @@ final class Oracle {
         return author.user() + (restore == null ? "" : " (restore)") + " adds " + come + ", removes " + gone;
     }
 
-    /* Returns whether one item was inserted by somebody who had not yet received the present copy of another. */
+    /* Returns whether one item was inserted by a user who had not yet received the present copy of another. */
     private boolean missedCopy(String inserted, String copy) {
         Item item = items.get(inserted);
         Item other = items.get(copy);

@@ -133,7 +133,7 @@ final class SuggestedEdits implements Inspector {
         }
     }
 
-    /* Editors show the value `after`, but whoever accepts only the insertion would get `before`, which its author chose. */
+    /* Editors show the value `after`, but accepting only the insertion would give `before`, which its author chose. */
     private void requireDirectFormat(@Nullable JsonObject formatOfOwnText) {
         require(formatOfOwnText == null || SuggestionKeys.before(formatOfOwnText)
                 .equals(Objects.requireNonNullElse(formatOfOwnText.get("after"), JsonNull.NULL)),

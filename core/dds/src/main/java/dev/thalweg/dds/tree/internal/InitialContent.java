@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The content that a tree shows until it is initialized, and the merging of equal initializations.
  *
  * <p>If another client's initialization has the same content as this client's, it is read with this client's nodes. So
- * pending edits, the undo history and the application's references stay valid, whoever is first.
+ * pending edits, the undo history and the application's references stay valid, in any order.
  */
 final class InitialContent {
     private static final int UUID_LENGTH = 36;
