@@ -23,13 +23,19 @@ final class Locals {
         Trees.children(parameters).forEach(name -> names.add(name.getString()));
     }
 
-    static void rewrite(Node node) {
+    static void rewrite(Node program) {
+        rewrite(program, Temporaries.assigned(program));
+    }
+
+    private static void rewrite(Node node, Set<String> assigned) {
         for (Node child : Trees.children(node)) {
             if (!child.isFunction()) {
-                rewrite(child);
+                rewrite(child, assigned);
             } else if (child.isArrowFunction() && Trees.last(child).isBlock()
                     && Trees.children(Trees.parameters(child)).stream().allMatch(Node::isName)) {
+                int passed = Trees.parameters(child).getChildCount();
                 new Locals(Trees.parameters(child)).function(Trees.last(child));
+                Temporaries.rewrite(child, passed, assigned);
             }
         }
     }

@@ -322,7 +322,7 @@ class ShrinkTest {
                 export { main };
                 """);
         assertThat(small).containsPattern("function \\w+\\(a,b\\)\\{this\\.(\\w)=b;this\\.(\\w)=a;this\\.(\\w)=0\\}")
-                .containsPattern("=a\\(\\);\\w=a\\(\\);\\w=new \\w+\\(\\w,\\w\\);b\\.push\\(\\w\\);\\w\\.\\w=7");
+                .containsPattern("=new \\w+\\((\\w=)?a\\(\\),a\\(\\)\\);b\\.push\\(\\w\\);\\w\\.\\w=7");
     }
 
     /**
@@ -406,7 +406,7 @@ class ShrinkTest {
                 };
                 export { main };
                 """);
-        assertThat(small).contains("(c,a,b)=>{a=c();b=c();c(b,a);c(a,b)}");
+        assertThat(small).contains("(a,b,c)=>{b=a();c=a();a(c,b);a(b,c)}");
     }
 
     /** The list only creates an object; the clock calls the browser and is initialized at its first use. */
