@@ -184,21 +184,23 @@ public final class DocumentVersions {
             Outcome<JsonObject> outcome) {
         EarlierVersion source = new EarlierVersion(services.service().open(documentId), null);
         open(source, schema, Outcome.then(outcome, container -> {
-            Duplication copy = null;
+            // Not the Duplication: TeaVM would assign it even if its constructor throws.
+            Container edited = null;
             SummaryNode.Tree tree;
             JsonObject result;
             try {
-                copy = new Duplication(services, container, source.summary());
+                Duplication copy = new Duplication(services, container, source.summary());
+                edited = copy.result;
                 tree = copy.write(edit);
-                result = JsonObject.of("retained", JsonArray.ofStrings(RetainedContent.of(copy.result)));
+                result = JsonObject.of("retained", JsonArray.ofStrings(RetainedContent.of(edited)));
             } catch (Throwable e) {
                 outcome.failed(
                         Failure.permanent(422, "document " + documentId + " cannot be copied: " + e.getMessage()));
                 return;
             } finally {
                 container.dispose();
-                if (copy != null) {
-                    copy.result.dispose();
+                if (edited != null) {
+                    edited.dispose();
                 }
             }
             VersionCopy.addBlobs(tree, source, Outcome.then(outcome, complete -> create(newId, complete,
