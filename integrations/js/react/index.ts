@@ -1,5 +1,5 @@
 "use client";
-// Hooks for React 18 and 19. They work with the objects of both `thalweg` and `thalweg/full`.
+// Hooks for React 18 and 19. They work with the objects of `thalweg`, `thalweg/app` and `thalweg/full`.
 
 export type { BoundField, FieldOptions } from "../forms/index.js";
 export type { DocumentOptions, OtherValue, Status, ValueSource } from "../stores/index.js";

@@ -135,7 +135,7 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
  * Sends the unsent edits of all documents in a browser's store. Nothing is deleted: what the service rejects becomes returned
  * work. A document that is open sends its own edits, and signed documents need to be opened.
  *
- * @param client from the module, `thalweg` or `thalweg/full`, with which the documents were edited
+ * @param client from the module, such as `thalweg/app`, with which the documents were edited
  * @param options `signal` ends the attempt, by default after 30 seconds, and the promise then resolves
  * @returns the documents that {@link unsentDocuments} still lists. If there are none, `clearStore` loses nothing
  */

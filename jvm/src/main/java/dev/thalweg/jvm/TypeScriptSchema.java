@@ -27,6 +27,7 @@ import java.util.List;
 public final class TypeScriptSchema {
     private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE] [--formats], such as "
             + "org.example.Board.TYPE page/schema.ts";
+    private static final List<String> APP_STRUCTURES = List.of("SharedMap", "SharedString", "SharedTree");
 
     private final List<Declarations.Part> parts;
     private final int release;
@@ -57,7 +58,7 @@ public final class TypeScriptSchema {
         return new TypeScriptSchema(parts, type.schema().release(), "thalweg/full", false, true);
     }
 
-    /** Returns a copy that imports another module. It must be that of the page's client, such as {@code thalweg}. */
+    /** Returns a copy that imports another module: that of the page's client, such as {@code thalweg/app}. */
     public TypeScriptSchema importing(String module) {
         return new TypeScriptSchema(parts, release, module, formats, typed);
     }
@@ -82,7 +83,8 @@ public final class TypeScriptSchema {
     /**
      * Returns the source of the module, which depends only on the type.
      *
-     * @throws IllegalArgumentException if a part is a data structure that JavaScript does not have
+     * @throws IllegalArgumentException if a part is a data structure that JavaScript or {@code thalweg/app}, if that is
+     *                                  imported, does not have
      */
     public String text() {
         TypeScriptSource source = new TypeScriptSource(formats, typed);
@@ -92,7 +94,12 @@ public final class TypeScriptSchema {
         List<String> configurations = new ArrayList<>();
         for (Declarations.Part part : parts) {
             String key = TypeScriptSource.property(part.key());
-            String structure = source.imported(className(part));
+            String name = className(part);
+            if (module.equals("thalweg/app") && !APP_STRUCTURES.contains(name)) {
+                throw new IllegalArgumentException("the part \"" + part.key() + "\" is a " + name
+                        + ", which thalweg/app does not have: import thalweg/full here and in the page");
+            }
+            String structure = source.imported(name);
             objects.add(key + ": "
                     + (part.codec() == null ? structure : codecs.of(part.codec()) + ".in(" + structure + ")"));
             if (part.root() != null) {

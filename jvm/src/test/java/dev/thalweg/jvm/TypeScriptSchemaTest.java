@@ -51,6 +51,12 @@ class TypeScriptSchemaTest {
     }
 
     @Test
+    void aPartThatTheAppModuleLacksIsRefused() {
+        assertThatThrownBy(TypeScriptSchema.of(TYPE).importing("thalweg/app")::text)
+                .hasMessageContainingAll("\"votes\" is a SharedCounter", "thalweg/full");
+    }
+
+    @Test
     void theCheckNamesTheFirstOutdatedLine() throws Exception {
         Path file = folder.resolve("schema.ts");
         TypeScriptSchema schema = TypeScriptSchema.of(TYPE);

@@ -40,7 +40,8 @@ final class JsSharedTree extends JsChannel<TreeEvent> {
     @JSExport
     public JsTreeView viewWith(Object configuration, JSObject options) {
         if (!(configuration instanceof JsTreeConfiguration given)) {
-            throw new IllegalArgumentException("configuration must be a TreeViewConfiguration");
+            throw new IllegalArgumentException("configuration must be a TreeViewConfiguration from the module of the"
+                    + " client: import both from thalweg/app, or both from thalweg/full");
         }
         if (given.initial != null) {
             tree.initializeOnWrite(given.types.stored(), given.initial);

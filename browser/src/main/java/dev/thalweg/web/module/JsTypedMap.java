@@ -3,6 +3,7 @@ package dev.thalweg.web.module;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.TypedMap;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -51,18 +52,22 @@ public final class JsTypedMap {
     }
 
     private static TypedMap<JsonValue> over(Object structure, Codec<JsonValue> codec) {
-        if (structure instanceof JsMap map) {
-            return TypedMap.over(map.map(), codec);
+        TypedMap<JsonValue> typed = structure instanceof JsMap map ? TypedMap.over(map.map(), codec)
+                : overOther(structure, codec);
+        if (typed == null) {
+            throw new IllegalArgumentException("structure must be a map, a directory or a map of registers");
         }
+        return typed;
+    }
+
+    @OmittedFrom(AppModule.class)
+    private static @Nullable TypedMap<JsonValue> overOther(Object structure, Codec<JsonValue> codec) {
         if (structure instanceof JsSharedDirectory root) {
             return TypedMap.over(root.root().directory(), codec);
         }
         if (structure instanceof JsDirectory directory) {
             return TypedMap.over(directory.directory(), codec);
         }
-        if (structure instanceof JsRegisterMap registers) {
-            return TypedMap.over(registers.map, codec);
-        }
-        throw new IllegalArgumentException("structure must be a map, a directory or a map of registers");
+        return structure instanceof JsRegisterMap registers ? TypedMap.over(registers.map, codec) : null;
     }
 }

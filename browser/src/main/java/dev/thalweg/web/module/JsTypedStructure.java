@@ -7,6 +7,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.Codec;
+import org.jspecify.annotations.Nullable;
 
 /** A data structure with typed values, as {@code Codec.in} declares it in a schema. */
 final class JsTypedStructure {
@@ -14,8 +15,7 @@ final class JsTypedStructure {
     private final Codec<JsonValue> codec;
 
     JsTypedStructure(ChannelType<?> type, Codec<JsonValue> codec) {
-        if (type != SharedMap.TYPE && type != SharedDirectory.TYPE && type != SharedOrMap.REGISTER
-                && type != SharedCell.TYPE) {
+        if (type != SharedMap.TYPE && !holdsAnyValue(type)) {
             throw new IllegalArgumentException(
                     "only SharedMap, SharedDirectory, SharedRegisterMap and SharedCell hold values of any shape, not "
                             + type.attributes().type());
@@ -24,12 +24,23 @@ final class JsTypedStructure {
         this.codec = codec;
     }
 
+    @OmittedFrom(AppModule.class)
+    private static boolean holdsAnyValue(ChannelType<?> type) {
+        return type == SharedDirectory.TYPE || type == SharedOrMap.REGISTER || type == SharedCell.TYPE;
+    }
+
     ChannelType<?> type() {
         return type;
     }
 
     /** Returns the typed view of a data structure. */
     Object over(JsChannel<?> channel) {
-        return channel instanceof JsCell cell ? new JsTypedCell(cell, codec) : new JsTypedMap(channel, codec);
+        Object cell = overCell(channel);
+        return cell == null ? new JsTypedMap(channel, codec) : cell;
+    }
+
+    @OmittedFrom(AppModule.class)
+    private @Nullable Object overCell(JsChannel<?> channel) {
+        return channel instanceof JsCell cell ? new JsTypedCell(cell, codec) : null;
     }
 }

@@ -31,13 +31,18 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /**
- * The data structures of a module. Those of {@code thalweg} are in every module, and {@link FullModule} registers more.
+ * The data structures of a module. {@link AppModule} and {@link FullModule} register the large ones.
  */
 final class Structures {
     private static final Map<String, Descriptor<?>> BY_URL = new LinkedHashMap<>();
 
     static {
         register(SharedMap.TYPE, JsMap::new, UndoRedoStackManager::track);
+        registerSmall();
+    }
+
+    @OmittedFrom(AppModule.class)
+    private static void registerSmall() {
         register(SharedDirectory.TYPE, JsSharedDirectory::new, UndoRedoStackManager::track);
         register(SharedCell.TYPE, JsCell::new, UndoRedoStackManager::track);
         register(SharedCounter.TYPE, JsCounter::new, UndoRedoStackManager::track);
@@ -93,8 +98,8 @@ final class Structures {
         Descriptor<?> descriptor = BY_URL.get(url);
         if (descriptor == null) {
             throw new IllegalArgumentException(
-                    "a structure must be one of this module's classes, for example SharedMap,"
-                            + " was " + url + "; for strings, trees and matrices, import everything from thalweg/full");
+                    "a structure must be one of this module's classes, for example SharedMap, was " + url
+                            + "; import the client and the schema from the same module. thalweg/full has all structures");
         }
         return descriptor;
     }

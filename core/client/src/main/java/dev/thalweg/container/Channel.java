@@ -482,6 +482,12 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         }
     }
 
+    /** Returns the end of an error message that says why this program cannot read the channel. It is empty if it can. */
+    String whyUnreadable() {
+        return quarantine != null ? ": " + quarantine
+                : object() == null ? "; in JavaScript, only thalweg/full has all built-in types" : "";
+    }
+
     private void apply(JsonValue contents, OperationContext context, @Nullable ChannelOperation own) {
         if (object == null || quarantine != null) {
             return;

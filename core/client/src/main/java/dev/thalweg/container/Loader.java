@@ -86,7 +86,7 @@ final class Loader {
         }
         if (object == null || !channel.attributes().type().equals(type.attributes().type())) {
             throw new IllegalArgumentException(what + " is of type " + channel.attributes().type() + ", not "
-                    + type.attributes().type() + (channel.quarantine() == null ? "" : ": " + channel.quarantine()));
+                    + type.attributes().type() + channel.whyUnreadable());
         }
         return (C) object;
     }

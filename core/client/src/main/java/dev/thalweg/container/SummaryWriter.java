@@ -80,7 +80,7 @@ final class SummaryWriter {
                         && channel.changedAt() > Math.max(channel.attachedAt(), 0)) {
                     return "channel " + channel.path() + " of type " + channel.attributes().type()
                             + " was changed by operation " + channel.changedAt() + " and cannot be summarized here"
-                            + (channel.quarantine() == null ? "" : ": " + channel.quarantine());
+                            + channel.whyUnreadable();
                 }
             }
         }

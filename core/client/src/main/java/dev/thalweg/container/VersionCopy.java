@@ -82,7 +82,7 @@ final class VersionCopy {
             ChannelDriver.restart(object);
         } else if (!channel.id().equals(RootDirectory.CHANNEL_ID)) {
             throw new ProtocolException("channel " + channel.path() + " of type " + channel.attributes().type()
-                    + " is not supported here");
+                    + " is not supported here" + channel.whyUnreadable());
         }
     }
 

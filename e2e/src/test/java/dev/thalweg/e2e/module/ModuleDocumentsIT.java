@@ -62,6 +62,12 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void theAppModuleKeepsTheStructuresThatItLacks(@TempDir Path folder) throws Exception {
+        assertThat(run("app.mjs", "thalweg-app.js", folder.toString())).containsExactly("exports", "edits", "errors",
+                "summaries", "drafts and history", "stores");
+    }
+
+    @Test
     void stringsInNode() throws Exception {
         assertThat(run("strings.mjs", "thalweg-full.js")).containsExactly("edit", "intervals", "options", "undo",
                 "small module");

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /*
  * TeaVM inlines some methods of the class, so the whole program reads its length field; these reads become reads of the
  * string's length. It also inlines every method with only one caller, which may then use the array anywhere in the
- * program. Two such uses are recognized: the constructor with a string, and charAt. A program that uses the array in
- * any other way is not changed.
+ * program. Three such uses are recognized: the constructor with a string, charAt, and Long.toString. A program that
+ * uses the array in any other way is not changed.
  */
 final class Builders {
     private static final String TABLE = "$$builder";
@@ -46,6 +46,8 @@ final class Builders {
                 Trees.parent(node).detach();
             } else if (isFunctionOfBuilders(node)) {
                 functions.add(node);
+            } else if (Trees.isName(node, "jl_Long_toString") && count(node) > 0) {
+                longToString(Trees.first(node));
             } else if (node.isFunction() && Trees.isName(Trees.first(node), CLASS)) {
                 ClassTable.assignments(node).stream().filter(each -> !Trees.first(each).getString().equals(BUFFER))
                         .forEach(lengths::add);
@@ -99,6 +101,20 @@ final class Builders {
                 length(node);
             }
         });
+    }
+
+    private static void longToString(Node function) {
+        List<Node> fields = new ArrayList<>();
+        Trees.walk(function, node -> {
+            if (node.isGetProp() && Trees.isName(Trees.first(node), "$this")) {
+                fields.add(node);
+            }
+        });
+        if (fields.size() == 1) {
+            Node text = IR.call(IR.name("$rt_str"), IR.add(IR.string(""), fields.get(0).detach()));
+            text.putBooleanProp(Node.FREE_CALL, true);
+            Trees.last(function).replaceWith(text.srcrefTree(function));
+        }
     }
 
     private static void keep(boolean required, String reason) {

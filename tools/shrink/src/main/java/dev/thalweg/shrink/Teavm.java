@@ -43,6 +43,7 @@ final class Teavm {
         build.setLog(new EmptyTeaVMToolLog());
         build.setClassPathEntries(classPath);
         build.setMainClass(program.mainClass());
+        build.setTransformers(new String[] {Omissions.class.getName()});
         build.setEntryPointName("main");
         build.setTargetType(js ? TeaVMTargetType.JAVASCRIPT : TeaVMTargetType.WEBASSEMBLY_GC);
         build.setTargetDirectory(file.resolveSibling("").toString());

@@ -28,6 +28,7 @@ record Bundle(String name, String target, List<String> files, int limit) {
             new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 211_000),
             new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
             new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 197_000),
+            new Bundle("ES module thalweg/app", "JavaScript", List.of("web/target/module/thalweg-app.js"), 233_000),
             new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 292_000),
             new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_000),
             new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 91_000),

@@ -1,0 +1,43 @@
+package dev.thalweg.web.module;
+
+import org.teavm.jso.JSExport;
+import org.teavm.jso.JSExportClasses;
+import org.teavm.jso.JSObject;
+
+/**
+ * Declares the exports of {@code thalweg-app.js}: the client with maps, strings and trees. They are listed in
+ * {@code thalweg-app.d.ts}.
+ */
+@JSExportClasses({JsClient.class, JsInsecureTokens.class, JsContainer.class, JsAudience.class, JsChannel.class,
+    JsMap.class, JsPresence.class, JsWorkspace.class, JsLatest.class, JsLatestMap.class, JsUndo.class, JsCodec.class,
+    JsTypedMap.class, JsInMemory.class, JsDraft.class, JsSharedString.class, JsIntervals.class,
+    JsCollaborativeText.class, JsTextUndo.class, JsSharedTree.class, JsTreeView.class, JsTreeConfiguration.class,
+    JsSchemaFactory.class, JsTree.class, JsTreeStatus.class})
+final class AppModule {
+    private AppModule() {}
+
+    /** See {@link Module#clearStore}. */
+    @JSExport
+    public static Object clearStore(JSObject store, JSObject options) {
+        return JsStore.clear(store, options);
+    }
+
+    /** See {@link Module#requestPersistentStorage}. */
+    @JSExport
+    public static Object requestPersistentStorage() {
+        return TextStore.persist();
+    }
+
+    /** See {@link FullModule#duplicate}. */
+    @JSExport
+    public static Object duplicate(JsClient client, JSObject id, JSObject schema, JSObject options) {
+        return client.duplicate(id, schema, options);
+    }
+
+    /** Registers the data structures. The build replaces the export of this name by a call. */
+    @JSExport
+    public static void onImport() {
+        JsSharedString.register();
+        JsSharedTree.register();
+    }
+}
