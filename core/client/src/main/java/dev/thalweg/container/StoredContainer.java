@@ -301,6 +301,10 @@ public final class StoredContainer {
         }
         continueIn(new StoredBatches(replacement.container()), true);
         announce(new Replacement(replacement.container(), unsent));
+        // It has connected before it was followed.
+        if (helped == null && container().writable()) {
+            others.send();
+        }
     }
 
     /* Without a listener, the application cannot continue. The next opening does. */
