@@ -14,6 +14,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class EarlierVersion implements DocumentService {
     private final boolean point;
     private final DocumentService document;
     /* Null for the latest state. */
-    private final @Nullable String version;
+    private @Nullable String version;
     private @Nullable StoredSummary summary;
     private int end;
     /** Sees the messages that are read for the latest state. */
@@ -93,7 +94,15 @@ final class EarlierVersion implements DocumentService {
         }
         document.load(version, end, Outcome.<@Nullable Loaded>then(outcome, loaded -> {
             if (loaded == null) {
-                outcome.succeeded(null);
+                // An erasure replaces the summaries of the points that it keeps.
+                DocumentVersions.find(document, end, Outcome.then(outcome, found -> {
+                    if (Objects.equals(found.version, version)) {
+                        outcome.succeeded(null);
+                    } else {
+                        version = found.version;
+                        var unused = load(outcome);
+                    }
+                }));
                 return;
             }
             // During an upgrade, a node of an earlier release may answer, which also sends the later messages.
