@@ -137,17 +137,17 @@ final class Withdrawing {
         deletions.renew();
         int newest = withdrawn;
         for (PendingBatch batch : batches) {
-            if (batch.number > newest && (revives(batch) || deletions.editsDetached(batch))) {
+            if (batch.number > newest && (undoes(batch) || deletions.editsDetached(batch))) {
                 newest = batch.number;
             }
         }
         return newest;
     }
 
-    /* A batch is empty if it has cancelled out with the removal. Quotes in the text of users are escaped. */
-    private static boolean revives(PendingBatch batch) {
+    /* A batch is empty if it has cancelled out with the removal. */
+    private static boolean undoes(PendingBatch batch) {
         for (PendingOp operation : batch.operations) {
-            if (operation.text().contains("\"revives\":[")) {
+            if (operation instanceof PendingOp.Edit edit && edit.undoes() > 0) {
                 return true;
             }
         }

@@ -17,6 +17,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final Timeline timeline;
     private final Repetition repetition;
     private final Map<Cell, @Nullable Cell> anchors = new HashMap<>();
+    /* The cell before each pending one, as the user has seen them. */
+    private final Map<Cell, Cell> previous = new HashMap<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -26,6 +28,16 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         this.repetition = repetition;
         timeline.showTrunk(timeline.end());
         timeline.pending.forEach(commit -> timeline.push(commit, Commit.TRUNK));
+        for (Commit commit : timeline.pending) {
+            for (Change change : commit.changes) {
+                for (Change.NewCell created : change.cells) {
+                    int position = Cells.before(created.cell(), false);
+                    if (position > 0) {
+                        previous.put(created.cell(), created.cell().owner.cells().at(position - 1));
+                    }
+                }
+            }
+        }
     }
 
     @Override
@@ -40,7 +52,19 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         if (Commit.changesSchema(commit.changes)) {
             return schemaLost ? null : operation;
         }
-        commit.changes.forEach(change -> repetition.validate(commit, change, anchors));
+        for (Change change : commit.changes) {
+            // Kept cells can be between a withdrawn one and the cell after which that was made.
+            for (Change.NewCell created : change.cells) {
+                Cell anchor = created.anchor();
+                if (anchors.containsKey(anchor)) {
+                    while (anchor != null && anchor.block == null) {
+                        anchor = previous.get(anchor);
+                    }
+                    anchors.put(created.anchor(), anchor);
+                }
+            }
+            repetition.validate(commit, change, anchors);
+        }
         return commit.refusal != null || commit.reverts != null && commit.reverts.rolledBack ? null : operation;
     }
 
