@@ -24,9 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class RecentCopies {
     private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Rebasing.OUTDATED);
 
-    /** @param removal the latest removal that it reverts, or 0 */
+    /**
+     * @param removal the latest removal that it reverts, or 0
+     * @param key     the key that it writes in a map, or null
+     */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
-            int removal) {}
+            int removal, @Nullable JsonValue key) {}
 
     private final Container container;
     private final int loadedAt;
@@ -50,8 +53,9 @@ final class RecentCopies {
         String path = operation.path();
         List<Original> names = names(operation.edit());
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
-                context.referenceSequenceNumber(), bringsBack(operation, names),
-                restoresTree(operation) ? Integer.MAX_VALUE : removal(names));
+                context.referenceSequenceNumber(),
+                bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
+                restoresTree(operation) ? Integer.MAX_VALUE : removal(names), key(operation));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
             if (edit.removal > 0) {
@@ -70,13 +74,16 @@ final class RecentCopies {
         // A client that has not seen a removal may have edited or removed the same units.
         int removal = removal(names);
         String path = operation.path();
+        JsonValue key = restores(operation) ? null : key(operation);
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
             if (edit.sequenceNumber <= reference) {
                 break;
             }
-            if ((edit.bringsBack || edit.reference < removal) && edit.path.equals(path)
-                    && !edit.clientId.equals(operation.clientId())) {
+            // An undo in a map yields to each write of its key, and to a clear.
+            boolean conflicts = key == null ? edit.bringsBack || edit.reference < removal
+                    : edit.key == null || edit.key.equals(key);
+            if (conflicts && edit.path.equals(path) && !edit.clientId.equals(operation.clientId())) {
                 return OUTDATED;
             }
         }
@@ -117,10 +124,45 @@ final class RecentCopies {
         return edit != null && (!names.isEmpty() || edit.has(Restores.UNDOES) || restores(operation));
     }
 
+    /* A move brings back a node that another client has removed concurrently. */
+    private boolean mayMoveRemoved(Operation operation, int reference) {
+        JsonObject edit = operation.edit();
+        if (edit == null || !has(edit.get("changeset"), "moveOut")) {
+            return false;
+        }
+        String path = operation.path();
+        for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
+            Edit other = older.next();
+            if (other.sequenceNumber <= reference) {
+                break;
+            } else if (other.path.equals(path) && !other.clientId.equals(operation.clientId())) {
+                return true;
+            }
+        }
+        // A resubmitted edit repeats the removed nodes that it changes.
+        return reference < loadedAt || has(edit.get("changeset"), "refreshers");
+    }
+
+    private static boolean has(@Nullable JsonValue value, String member) {
+        boolean found = false;
+        for (int i = 0; value instanceof JsonArray array && !found && i < array.size(); i++) {
+            found = has(array.get(i), member);
+        }
+        for (int i = 0; value instanceof JsonObject object && !found && i < object.size(); i++) {
+            found = object.name(i).equals(member) || !object.name(i).equals("builds") && has(object.value(i), member);
+        }
+        return found;
+    }
+
     /* An undo in a tree brings back the nodes themselves. Only a restore copies them, and does not name their removal. */
     private boolean restoresTree(Operation operation) {
         JsonObject edit = operation.edit();
         return edit != null && edit.has("changeset") && restores(operation);
+    }
+
+    private static @Nullable JsonValue key(Operation operation) {
+        JsonObject edit = operation.edit();
+        return edit == null ? null : edit.get("key");
     }
 
     private boolean restores(Operation operation) {

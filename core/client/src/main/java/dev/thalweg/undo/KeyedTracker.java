@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  *                       A: k=0           0        9          the value differs from the top
  *     set k=9                            9        9          repair
  *
+ * A map needs that only if its service does not defer the undo, because MapKernel corrects what is resubmitted.
+ *
  * The repair may override an even newer write, which its author may repair in turn. If two clients undo concurrently,
  * this could continue forever. After MAX_REPAIRS repairs, only the client with the smaller client id continues.
  *

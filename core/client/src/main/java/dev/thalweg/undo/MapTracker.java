@@ -59,10 +59,14 @@ final class MapTracker extends KeyedTracker<MapOperation> {
 
     @Override
     void write(String location, @Nullable JsonValue value) {
-        if (value == null) {
-            map.delete(location);
-        } else {
-            map.set(location, value);
-        }
+        // A redo counts as a new write, and so does the return to a write that is still pending.
+        WriteHistory history = requireHistory(location);
+        restores.undoing(history.restoredByUndo && history.top.operation == null ? Integer.MAX_VALUE : 0, () -> {
+            if (value == null) {
+                map.delete(location);
+            } else {
+                map.set(location, value);
+            }
+        });
     }
 }

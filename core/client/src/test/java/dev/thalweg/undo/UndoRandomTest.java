@@ -3,6 +3,7 @@ package dev.thalweg.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.OperationObserver;
+import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -251,7 +252,7 @@ class UndoRandomTest {
             simulation.log(what);
         }
 
-        final class Client<O> implements OperationObserver<O> {
+        final class Client<O> implements OperationObserver<O>, WithdrawalObserver {
             final int index;
             final UndoSimulation.Client client;
             final TrackedValues<O> it;
@@ -419,7 +420,33 @@ class UndoRandomTest {
 
             @Override
             public void dropped(O operation) {
-                throw new AssertionError("nothing is dropped");
+                assertThat(Objects.requireNonNull(made.remove(operation)).kind).isIn(Kind.UNDO, Kind.REPAIR);
+                tracker.dropped(operation);
+            }
+
+            @Override
+            @SuppressWarnings("unchecked") // The channel passes its own operations.
+            public void replaced(Object operation, Object replacement) {
+                Entry entry = Objects.requireNonNull(made.remove(operation));
+                assertThat(entry.kind).isIn(Kind.UNDO, Kind.REPAIR);
+                entry.writes.putAll(it.writes((O) replacement));
+                made.put((O) replacement, entry);
+                tracker.replaced(operation, replacement);
+            }
+
+            @Override
+            public List<Object> withdrawing(Object operation) {
+                return tracker.withdrawing(operation);
+            }
+
+            @Override
+            public @Nullable Correction correction(Object operation) {
+                return tracker.correction(operation);
+            }
+
+            @Override
+            public boolean isReverting() {
+                return tracker.isReverting();
             }
         }
     }

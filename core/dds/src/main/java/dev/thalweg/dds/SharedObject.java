@@ -207,9 +207,14 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
      */
     @Deprecated
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public final void resubmit(ChannelOperation operation) {
         O again = kernel.resubmit(mine(operation));
         if (again != null) {
+            if (again != operation && again instanceof KeyedOperation
+                    && observer instanceof WithdrawalObserver tracker) {
+                tracker.replaced(operation, again);
+            }
             requireHost().submit(again.toJson(), again);
         } else if (observer != null) {
             observer.dropped(mine(operation));

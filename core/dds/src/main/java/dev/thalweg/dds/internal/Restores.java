@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Undoable}, so that none of them reverts an edit which a restore has reverted already.
  */
 public final class Restores {
-    /** The member with {@link #undoes} in the operations of counters and trees. */
+    /** The member with {@link #undoes} in the operations of counters, maps and trees. */
     public static final String UNDOES = "undoes";
 
     /**

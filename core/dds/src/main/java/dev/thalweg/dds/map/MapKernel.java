@@ -6,12 +6,14 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +41,29 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         }
     };
 
+    /** Null until a map has this kernel. */
+    @Nullable
+    Restores restores;
+
     private final KeyedValues<MapEvent> values = new KeyedValues<>(EVENTS);
+    /* The latest pending undo of each key. It stays after a rollback, because a withdrawal may put it back. */
+    private final Map<String, Undo> undos = new HashMap<>();
+
+    /** A write that must not replace a concurrent one. */
+    private static final class Undo {
+        final MapOperation operation;
+        /* The latest write that another client has made since. */
+        @Nullable
+        MapOperation remote;
+        /* What is pending in its place, or null if it is dropped. */
+        @Nullable
+        MapOperation pending;
+
+        Undo(MapOperation operation) {
+            this.operation = operation;
+            pending = operation;
+        }
+    }
 
     MapKernel(Map<String, JsonValue> sequenced) {
         sequenced.forEach(values::load);
@@ -76,6 +100,9 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     @Override
     public List<MapEvent> local(MapOperation operation) {
+        if (restores != null && restores.undoes > 0 && isIndependent(operation)) {
+            undos.put(key(operation), new Undo(operation));
+        }
         return values.local(keyed(operation));
     }
 
@@ -83,7 +110,15 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     public List<MapEvent> sequenced(MapOperation operation, OperationContext context, boolean own) {
         if (own) {
             values.acknowledge(keyed(operation));
+            if (undoOf(operation) != null) {
+                undos.remove(key(operation));
+            }
             return List.of();
+        }
+        if (operation instanceof MapOperation.Clear) {
+            undos.forEach((key, undo) -> undo.remote = new MapOperation.Delete(key));
+        } else if (undos.get(key(operation)) instanceof Undo undo) {
+            undo.remote = operation;
         }
         return values.sequenced(keyed(operation));
     }
@@ -93,9 +128,58 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         return values.rollback(keyed(operation));
     }
 
+    /**
+     * Lets the pending undos write the values that others have written since, or drops them if the keys have these anyway.
+     * See {@link Restores#reconciliation}.
+     *
+     * @param events receives the changes
+     */
+    boolean reconcile(List<MapEvent> events) {
+        undos.forEach((key, undo) -> {
+            if (undo.remote != null) {
+                events.add(new ValueChanged(key, get(key), false));
+            }
+        });
+        List<KeyedOperation> pending = events.isEmpty() ? List.of() : values.pendingOperations();
+        boolean changed = false;
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            var unused = values.rollback(pending.get(i));
+        }
+        for (KeyedOperation each : pending) {
+            MapOperation operation = (MapOperation) each;
+            Undo undo = undoOf(operation);
+            if (undo != null && undo.remote != null) {
+                undo.pending = Objects.equals(get(key(operation)), value(undo.remote)) ? null : undo.remote;
+                operation = undo.pending;
+                changed = true;
+            }
+            if (operation != null) {
+                var unused = values.local(keyed(operation));
+            }
+        }
+        events.removeIf(event -> event instanceof ValueChanged change
+                && Objects.equals(change.previous(), get(change.key())));
+        return changed;
+    }
+
     @Override
-    public MapOperation resubmit(MapOperation operation) {
-        return operation;
+    @SuppressWarnings("ReferenceEquality")
+    public @Nullable MapOperation resubmit(MapOperation operation) {
+        Undo undo = undoOf(operation);
+        if (undo == null || undo.pending == operation) {
+            return operation;
+        } else if (undo.pending == null) {
+            undos.remove(key(operation));
+        } else {
+            undos.put(key(operation), new Undo(undo.pending));
+        }
+        return undo.pending;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
+    private @Nullable Undo undoOf(MapOperation operation) {
+        Undo undo = isIndependent(operation) ? undos.get(key(operation)) : null;
+        return undo != null && undo.operation == operation ? undo : null;
     }
 
     @Override
@@ -140,6 +224,10 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     @Override
     public void check() {
         values.check();
+    }
+
+    private static @Nullable JsonValue value(MapOperation write) {
+        return write instanceof MapOperation.Set set ? set.value() : null;
     }
 
     private static String key(MapOperation write) {

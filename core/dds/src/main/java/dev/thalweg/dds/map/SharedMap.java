@@ -1,5 +1,6 @@
 package dev.thalweg.dds.map;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.LazyChannelType;
@@ -29,6 +30,13 @@ public final class SharedMap extends SharedObject<MapOperation, MapEvent> {
     private SharedMap(String id, MapKernel kernel) {
         super(id, kernel);
         this.kernel = kernel;
+        kernel.restores = ChannelDriver.restores(this);
+        kernel.restores.reconciliation = () -> {
+            List<MapEvent> events = new ArrayList<>();
+            boolean changed = kernel.reconcile(events);
+            afterMessage(() -> tell(events));
+            return changed;
+        };
     }
 
     @Override
