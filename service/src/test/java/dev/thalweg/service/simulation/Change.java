@@ -30,6 +30,9 @@ final class Change {
     View after;
     /** Whether it is an undo or a redo. */
     boolean reverts;
+    boolean redoes;
+    /** Whether it reverts a restore, and so also what that has changed inside the cards that it has brought back. */
+    boolean revertsRestore;
     /** Whether it accepts or declines a suggestion, or takes that back. */
     boolean decides;
     /** Whether a user who may only suggest can make it. */
@@ -69,6 +72,13 @@ final class Change {
                 }
             }
         }
+    }
+
+    /** Returns the words that it has yet to bring back into a card that its user saw. */
+    List<String> retyped() {
+        return !reverts ? List.of() : after.entries.stream()
+                .filter(entry -> adds.contains(entry.name()) && !entry.isValue() && before.has(entry.parent()))
+                .map(View.Entry::name).toList();
     }
 
     boolean hasBatch(Container maker, int number) {

@@ -59,7 +59,6 @@ final class Edits {
     private final Random random;
     private final List<Oracle.Item> created = new ArrayList<>();
     private boolean forbidden;
-    private boolean redoes;
     private boolean isStep = true;
 
     private Edits(World world, Tab tab, Random random, View before) {
@@ -93,7 +92,7 @@ final class Edits {
         View before = change.before;
         world.note(tab + " adds " + after.without(before) + ", removes " + before.without(after));
         if (change.reverts) {
-            tab.steps.reverted(change, after, redoes);
+            tab.steps.reverted(change, after, change.redoes);
         } else if (before.doubled.isEmpty()) {
             String difference = expected.difference(after);
             world.oracle.require(difference == null, Invariant.AS_INTENDED, () -> "an edit is wrong" + difference);
@@ -566,7 +565,7 @@ final class Edits {
     }
 
     boolean redo() {
-        redoes = true;
+        change.redoes = true;
         return revert(tab.undo.canRedo(), tab.undo::redoOperation);
     }
 
@@ -575,7 +574,7 @@ final class Edits {
         if (possible) {
             step.run();
         } else {
-            tab.steps.requireNone(redoes);
+            tab.steps.requireNone(change.redoes);
         }
         return possible;
     }

@@ -6,16 +6,12 @@ enum Excuse {
     MISPLACED,
     /** An item was brought back twice, one of its copies has no name, and its author was told. */
     DOUBLE,
-    /** An undo has overwritten a concurrent value of a map, and its page could not write that value again. */
-    OVERWRITTEN,
     /** A write to a map is stored again, because the operations that would show its first arrival are deleted. */
     WRITTEN_AGAIN,
     /** The same with an insertion or a removal that was reverted meanwhile. */
     EDITED_AGAIN,
     /** For the same reason, an increment is returned to its author, but its undo is stored. */
-    UNDONE_ALONE,
-    /** An erased history has a word that a later undo has put into the text of a removed card. */
-    RETYPED;
+    UNDONE_ALONE;
 
     private static final String REFUSED = System.getProperty("thalweg.simulation.refuse", "");
 

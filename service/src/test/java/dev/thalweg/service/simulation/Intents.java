@@ -91,7 +91,9 @@ final class Intents {
         if (withdrawn == null || pending.isEmpty()) {
             return;
         }
-        Set<String> open = concurrent(pending.getFirst().seen);
+        // The user has also seen the pending edits from the store, which are concurrent to earlier operations.
+        Set<String> open = concurrent((pending.getFirst().followsPending ? sendable() : pending).stream()
+                .mapToInt(change -> change.seen).min().orElseThrow());
         open.addAll(withdrawn);
         open.addAll(oracle.order.swapped);
         oracle.requireSame(pending.getLast().after, oracle.at(point), open, Invariant.AS_INTENDED,

@@ -61,8 +61,12 @@ final class Oracle {
         final Set<String> places = new HashSet<>();
         /** Whether its program has ended before the item was stored anywhere, or its upload has not succeeded. */
         boolean abandoned;
-        /** Whether its owner has removed it. */
+        /** Whether its owner has rolled it back, or overwritten it in another tab. */
         boolean dropped;
+        /** The pages of its owner that have removed it. */
+        final Set<Tab> droppedIn = new HashSet<>();
+        /** The last operation with which an undo may have typed it again, perhaps into a card that is removed. */
+        int retypedAt;
         /** Whether the service's document has ever had it. */
         boolean arrived;
         /** The operation with which it last entered that document, and its page. */
@@ -219,8 +223,10 @@ final class Oracle {
                 boolean added = change.adds.contains(name);
                 item.copied |= change.reverts && added;
                 item.insertedAfter = added ? change.container.sequenceNumber() : item.insertedAfter;
-                if (item.owner == change.tab.user) {
-                    item.dropped = !change.after.has(name) || item.dropped && !added;
+                if (item.owner == change.tab.user && !change.after.has(name)) {
+                    item.droppedIn.add(change.tab);
+                } else if (added) {
+                    item.droppedIn.remove(change.tab);
                 }
             }
         }
@@ -243,7 +249,10 @@ final class Oracle {
         Restore restore = author.restore();
         List<Change> changes = restore == null ? author.tab().intents.sendable() : List.of();
         Set<String> intended = new HashSet<>();
-        changes.forEach(change -> intended.addAll(change.touched));
+        for (Change change : changes) {
+            intended.addAll(change.touched);
+            change.retyped().stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.retypedAt = number);
+        }
         if (restore != null) {
             if (kept.mayLack(restore.point)) {
                 at(restore.point).names().stream().map(items::get).filter(Objects::nonNull)
@@ -318,6 +327,12 @@ final class Oracle {
             return changes.stream().anyMatch(change -> names.stream().anyMatch(name -> condition.test(change, name)));
         }
 
+        /* A concurrent change of the schema delays the part of an undo that removes the card again. */
+        private boolean isInRestoredCard(View.Entry entry) {
+            return any((change, name) -> change.revertsRestore && View.isCard(name) && change.removes.contains(name),
+                    entry.owners());
+        }
+
         void checkRemoval(View.Entry entry) {
             Item item = items.get(entry.name());
             checkPermission(entry, author);
@@ -333,12 +348,13 @@ final class Oracle {
                 require(lineage.stream().anyMatch(name -> !point.has(name)) && !entry.part().equals(Board.COMMENTS),
                         NOTHING_VANISHES, () -> "a restore has removed " + entry);
             } else if (any((change, name) -> change.removes.contains(name) && !after.has(name), lineage)
-                    || SuggestionOracle.isRemovable(entry)
+                    || isInRestoredCard(entry) || SuggestionOracle.isRemovable(entry)
                             && any((change, name) -> change.resolves.contains(name), lineage)) {
                 item.lostBy = null;
             } else if (any((change, place) -> change.writes.contains(place), List.of(entry.place()))) {
                 List<Change> writers = changes.stream().filter(each -> each.writes.contains(entry.place())).toList();
-                if (View.isKey(entry.place()) && writers.stream().allMatch(each -> each.reverts)
+                // A redo counts as a new write.
+                if (View.isKey(entry.place()) && writers.stream().allMatch(each -> each.reverts && !each.redoes)
                         && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen) {
                     overwritten.put(entry.place(), writers.getLast());
                 }
@@ -363,7 +379,7 @@ final class Oracle {
                 return;
             }
             // An undo writes what its step has replaced in the order of the service, or what it has overwritten itself.
-            if (item.arrived && author.restore() == null
+            if (item.arrived && author.restore() == null && !isInRestoredCard(entry)
                     && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name),
                             after.lineage(entry))
                     && !any((change, place) -> change.reverts && change.writes.contains(place),
@@ -417,9 +433,13 @@ final class Oracle {
 
         void useUp(List<View.Entry> gone, List<View.Entry> come) {
             // A move to a deleted place may be what has removed an item, and then its removal is still to come.
-            gone.forEach(entry -> changes.stream().filter(change -> change.removes.contains(entry.name())).findFirst()
+            // The same holds for the removal of its card.
+            Map<String, Change> removals = new HashMap<>();
+            gone.forEach(entry -> changes.stream().filter(change -> before.lineage(entry).stream()
+                    .anyMatch(name -> !after.has(name) && change.removes.contains(name))).findFirst()
                     .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
-                    .ifPresent(change -> change.removes.remove(entry.name())));
+                    .ifPresent(change -> removals.put(entry.name(), change)));
+            removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.
             Map<String, Change> causes = new HashMap<>();
             come.forEach(entry -> changes.stream().filter(change -> after.lineage(entry).stream()
@@ -475,7 +495,7 @@ final class Oracle {
         requireSame(at(restore.point), after, open, AS_INTENDED, "the result of a restore");
     }
 
-    /** Checks that stored data has no word or value that is neither shown nor quoted between two points. */
+    /** Checks that stored data has no word or value that is neither shown, quoted nor typed between two points. */
     void requireOnly(String what, String data, int from, int to) {
         Set<String> shown = new HashSet<>();
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
@@ -485,8 +505,7 @@ final class Oracle {
             String name = found.group();
             Item item = items.get(name);
             if (item != null && item.arrived && !shown.contains(name)) {
-                excuse(Excuse.RETYPED, to > from && item.copied && name.startsWith("w")
-                        && touched(from, to, (number, author) -> true).contains(name), NOTHING_FORBIDDEN,
+                require(to > from && item.retypedAt > from, NOTHING_FORBIDDEN,
                         () -> what + " has the deleted " + name + "; "
                                 + data.substring(Math.max(0, found.start() - 300), found.end()));
             }
@@ -507,17 +526,15 @@ final class Oracle {
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
-        overwritten.forEach((key, undo) -> excuse(Excuse.OVERWRITTEN,
-                undo.tab.program.ended() || undo.container.disposed() || !undo.tab.link.refusals.isEmpty()
-                        || undo.tab.link.restricted,
-                NOTHING_VANISHES,
-                () -> "an undo has overwritten a concurrent value of " + key));
+        require(overwritten.isEmpty(), NOTHING_VANISHES,
+                () -> "an undo has overwritten a concurrent value of " + overwritten.keySet());
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");
         }
         for (Item item : items.values()) {
             User owner = item.owner;
-            require(item.arrived || item.abandoned || item.dropped || owner.returned.contains(item.name),
+            require(item.arrived || item.abandoned || item.dropped || !item.droppedIn.isEmpty()
+                    || owner.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " of " + owner + " has neither arrived nor been returned");
             require(item.lostBy == null || item.abandoned || item.lostBy.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " was moved to a deleted place, and not returned");

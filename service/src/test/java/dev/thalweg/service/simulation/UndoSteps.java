@@ -190,11 +190,15 @@ final class UndoSteps {
         Change edit = entry.edit;
         entry.target(!redo).without(entry.target(redo)).forEach(each -> change.removes.add(each.name()));
         entry.target(redo).without(entry.target(!redo)).forEach(each -> change.adds.add(each.name()));
+        // If a transaction has inserted and removed an item, that removal can cancel out with its undo.
+        edit.touched.stream().filter(name -> !entry.isRestore && !edit.before.has(name) && !edit.after.has(name))
+                .forEach(change.removes::add);
         edit.touched.stream().filter(View::isPlaceOfValue).forEach(change.writes::add);
         change.touched.addAll(edit.touched);
         change.context.addAll(edit.context);
         change.moves.addAll(edit.moves);
         change.parts.addAll(edit.parts);
         change.decides |= edit.decides;
+        change.revertsRestore |= entry.isRestore;
     }
 }
