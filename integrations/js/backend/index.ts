@@ -20,6 +20,10 @@ export interface BackendOptions {
 const TIMEOUT_MILLIS = 20_000;
 /** A page that knows the last answer does not wait longer for a new one. */
 const PATIENCE_MILLIS = 2_000;
+/** An older page does not use preloaded responses, because the user or their access may have changed. */
+const PRELOAD_MILLIS = 30_000;
+
+const usedLinks = new Set<string>();
 
 /** An error in the form that clients expect of token providers. */
 class BackendError extends Error {
@@ -35,6 +39,9 @@ class BackendError extends Error {
  * ```js
  * const client = new ThalwegClient(await backendOptions());
  * ```
+ *
+ * With `<link rel="preload" as="fetch" crossorigin href="/thalweg/service">`, and the same for `/thalweg/token?document=ID`,
+ * the browser makes these requests while it downloads the scripts.
  *
  * @param base the URL below which the backend has the routes `service` and `token`; absolute outside of browsers
  * @throws an error with `status` and `retryable`; the status is 401 if the user has to log in first
@@ -87,11 +94,14 @@ async function get(url: string, options: BackendRequestOptions, timeout: number)
     let response: Response;
     let text: string;
     try {
+        const signal = AbortSignal.timeout(timeout);
+        const early = options.fetch ? undefined : await preloaded(url, signal);
+        if (early) return early;
         response = await send(url, {
             // With these, Spring Security shows no password dialog, and does not return to this URL after a login.
             headers: { Accept: "application/json", "X-Requested-With": "XMLHttpRequest" },
             redirect: "manual",
-            signal: AbortSignal.timeout(timeout),
+            signal,
         });
         text = await response.text();
     } catch (error) {
@@ -111,6 +121,20 @@ async function get(url: string, options: BackendRequestOptions, timeout: number)
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
     const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
     throw new BackendError(message, status, !refused);
+}
+
+/** Returns the successful response that a link of the page has requested. A browser gives it to one request without options. */
+async function preloaded(url: string, signal: AbortSignal): Promise<Record<string, unknown> | undefined> {
+    const links = globalThis.document?.querySelectorAll<HTMLLinkElement>("link[rel=preload][as=fetch]") ?? [];
+    if (usedLinks.has(url) || ![...links].some(({ href }) => href === url)) return undefined;
+    usedLinks.add(url);
+    try {
+        const response = await fetch(url, { signal });
+        const body = object(await response.text());
+        return response.ok && !response.redirected && performance.now() < PRELOAD_MILLIS ? body : undefined;
+    } catch {
+        return undefined;
+    }
 }
 
 function object(text: string): Record<string, unknown> | undefined {

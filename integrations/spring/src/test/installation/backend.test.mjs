@@ -36,6 +36,19 @@ test("only the backend's refusals are final", async () => {
     }
 });
 
+test("a preloaded token is used once, and only if it is recent and no failure", async (t) => {
+    t.after(() => delete globalThis.document);
+    for (const [documentId, status, age, expected] of [["a", 200, 0, "early"], ["b", 401, 0, "new"], ["c", 200, 60_000, "new"]]) {
+        globalThis.document = { querySelectorAll: () => [{ href: `${BASE}token?document=${documentId}` }] };
+        t.mock.method(performance, "now", () => age);
+        t.mock.method(globalThis, "fetch", async (_, { headers }) =>
+            (headers ? Response.json({ token: "new" }) : Response.json({ token: "early" }, { status })));
+        const next = () => backendTokens(BASE).fetchToken({ ...REQUEST, documentId });
+        assert.deepEqual([await next(), await next()], [expected, "new"]);
+        t.mock.reset();
+    }
+});
+
 test("a page remembers the service for when the backend is unreachable", async (t) => {
     const items = new Map();
     globalThis.window = { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } };
