@@ -22,6 +22,7 @@ import dev.thalweg.bench.stores.StoresBenchmark;
 import dev.thalweg.bench.structures.StructuresBenchmark;
 import dev.thalweg.bench.text.TextBenchmark;
 import dev.thalweg.bench.typists.ClientBenchmark;
+import dev.thalweg.bench.typists.FirstEditBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
 import dev.thalweg.bench.webrtc.WebRtcBenchmark;
 import picocli.CommandLine;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
-    TypistsBenchmark.class, ClientBenchmark.class, StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
+    TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class,
+    StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,

@@ -1,0 +1,16 @@
+import { Editor } from "@tiptap/core";
+import { Collaboration } from "@tiptap/extension-collaboration";
+import { CollaborationCaret } from "@tiptap/extension-collaboration-caret";
+import { StarterKit } from "@tiptap/starter-kit";
+import { open } from "./provider.ts";
+
+const provider = await open("tiptap");
+export const editor = new Editor({
+  element: document.querySelector("main"),
+  extensions: [
+    StarterKit.configure({ undoRedo: false }),
+    Collaboration.configure({ document: provider.document }),
+    CollaborationCaret.configure({ provider, user: { name: "Ada", color: "#1d63c9" } }),
+  ],
+});
+dispatchEvent(new Event("editable"));

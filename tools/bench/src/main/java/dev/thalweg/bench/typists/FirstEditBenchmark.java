@@ -1,0 +1,28 @@
+package dev.thalweg.bench.typists;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
+
+/** {@code ./dev bench first-edit}: measures how soon pages with Thalweg and Yjs accept edits. */
+@Command(name = "first-edit", mixinStandardHelpOptions = true, description = {
+    "The time until Tiptap and a form accept edits, with Yjs and Thalweg. Needs Linux and Chromium; takes about three minutes.",
+    "", "  --rounds N          measurements of each figure (default 3)", ""})
+public final class FirstEditBenchmark implements Callable<Integer> {
+    @Unmatched
+    private List<String> options = new ArrayList<>();
+
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/README.md.")
+    private @Nullable Path page;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        return TypistsBenchmark.run("first-edit.ts", "first-edit", options, page, "first-edit");
+    }
+}
