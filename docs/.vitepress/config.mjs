@@ -100,7 +100,7 @@ const sidebar = [
       page("Versions and platforms", "versions"),
       javadoc,
       page("JavaScript API", "javascript-api"),
-      page("JavaScript API: full", "javascript-api-full"),
+      page("JavaScript API: app, full", "javascript-api-full"),
       page("JavaScript API: local-first", "javascript-api-local"),
       page("Embed the demo", "embed-demo"),
     ], true),

@@ -106,8 +106,14 @@ class ApprovalSampleIT {
         assertThat(ada.locator("#connection")).hasText("Saved");
         assertThat(headers(responses, "/importmap.js")).containsEntry("cache-control", "no-cache")
                 .doesNotContainKey("last-modified");
-        assertThat(headers(responses, "/thalweg-full.js")).containsEntry("content-encoding", "gzip")
+        assertThat(headers(responses, "/thalweg-app.js")).containsEntry("content-encoding", "br")
                 .containsEntry("cache-control", "max-age=31536000, public, immutable");
+        assertThat(ada.locator("link[rel=modulepreload][href$='/forms/controls.js']")).hasCount(1);
+        assertThat(ada.evaluate("""
+                () => performance.getEntriesByType("resource")
+                    .filter(({ name }) => /thalweg.(service|token|full)/.test(name)).map((entry) => entry.initiatorType)
+                """)).as("the page uses the responses that its links have requested")
+                .isEqualTo(List.of("link", "link"));
     }
 
     private static Map<String, String> headers(List<Response> responses, String file) {

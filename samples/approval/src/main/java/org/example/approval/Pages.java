@@ -44,7 +44,7 @@ record Pages(ThalwegClient thalweg, Requests requests, Inbox inbox) {
     @GetMapping(path = "/schema.js", produces = "text/javascript")
     @ResponseBody
     String schema() {
-        return TypeScriptSchema.of(Request.TYPE).withFormats().asJavaScript().text();
+        return TypeScriptSchema.of(Request.TYPE).importing("thalweg/app").withFormats().asJavaScript().text();
     }
 
     @ModelAttribute("user")
