@@ -58,6 +58,7 @@
               <arguments>
                 <argument>org.example.board.BoardDocuments.TYPE</argument>
                 <argument>${project.basedir}/page/schema.ts</argument>
+                <argument>thalweg/app</argument>
               </arguments>
             </configuration>
           </execution>

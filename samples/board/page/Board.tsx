@@ -1,7 +1,7 @@
 import { DragDropContext, Draggable, Droppable, type DropResult } from "@hello-pangea/dnd";
 import { memo, useEffect, useState, type KeyboardEvent as KeyEvent } from "react";
 import { useComments } from "thalweg/comments/react";
-import { SharedString, Tree } from "thalweg/full";
+import { SharedString, Tree } from "thalweg/app";
 import { useDocument, usePresence, useStatus, useStructure, useTree, useValue, type Status } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
 import { storeOf, type BoardInfo, type User } from "./api";

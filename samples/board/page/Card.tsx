@@ -4,7 +4,7 @@ import StarterKit from "@tiptap/starter-kit";
 import { useRef, useState, type ReactNode } from "react";
 import { useComments } from "thalweg/comments/react";
 import { CommentHighlights } from "thalweg/comments/tiptap";
-import { SharedString, Tree, type Handle } from "thalweg/full";
+import { SharedString, Tree, type Handle } from "thalweg/app";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { useBlobUrl, useStructure, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";

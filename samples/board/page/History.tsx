@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { EditingPeriod, NamedVersion, StoredChange, ThalwegClient } from "thalweg/full";
+import type { EditingPeriod, NamedVersion, StoredChange, ThalwegClient } from "thalweg/app";
 import { useClient } from "thalweg/react";
 import { descriptionOf, type BoardDocument } from "./document";
 import { Dialog, Form, Time } from "./parts";

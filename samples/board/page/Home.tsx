@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { clearStore } from "thalweg/full";
+import { clearStore } from "thalweg/app";
 import { api, loadUser, storeOf, type BoardInfo, type User } from "./api";
 import { Avatar, Form } from "./parts";
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { ReturnedWork } from "thalweg/full";
+import type { ReturnedWork } from "thalweg/app";
 import { descriptionOf, findCard, type BoardDocument } from "./document";
 import { configurations, type schema } from "./schema";
 

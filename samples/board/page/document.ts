@@ -1,5 +1,5 @@
 // What the page adds to schema.ts, which the build generates from BoardDocuments.java.
-import { SharedString, type Container } from "thalweg/full";
+import { SharedString, type Container } from "thalweg/app";
 import { baseOf } from "thalweg/suggestions";
 import type { Board, Card, schema } from "./schema";
 

@@ -1,7 +1,7 @@
 import { StrictMode, Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { createRoot } from "react-dom/client";
 import { backendOptions } from "thalweg/backend";
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 import { ThalwegProvider } from "thalweg/react";
 import { knownUser, loadUser, type User } from "./api";
 import { BoardPage } from "./Board";

@@ -5,7 +5,7 @@ import {
     SharedMap,
     SharedTree,
     TreeViewConfiguration,
-} from "thalweg/full";
+} from "thalweg/app";
 
 const sf = new SchemaFactory("board");
 

@@ -84,7 +84,7 @@ class ReadmeIT {
         Path site = Files.createDirectories(project.resolve("target/readme"));
         try (var classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
             var rule = (EditRule<?>) ((Supplier<?>) classes.loadClass("Shop").getConstructor().newInstance()).get();
-            TypeScriptSchema.of(rule.type()).write(site.resolve("schema.ts"));
+            TypeScriptSchema.of(rule.type()).importing("thalweg/app").write(site.resolve("schema.ts"));
             bundle(project, site, block("README.md", "html"));
             try (var service = EmbeddedService.builder().inMemory().tenant("shop", KEY).port(0).rule(rule).start();
                     StaticServer host = StaticServer.of(site)) {
