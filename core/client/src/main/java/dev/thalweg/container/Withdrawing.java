@@ -253,7 +253,9 @@ final class Withdrawing {
         }
         List<String> used = new ArrayList<>();
         used.add(UnsentEdit.of(operation, "").path());
-        for (Handle handle : EncodedHandles.in(JsonValue.of(operation.text()))) {
+        // The edit of a tree has copies of removed nodes, which are written anew without the withdrawn edits.
+        String copies = operation.owner() instanceof Channel channel && channel.recognizes() ? "refreshers" : null;
+        for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.text()))) {
             used.add(handle.path());
         }
         for (String path : used) {

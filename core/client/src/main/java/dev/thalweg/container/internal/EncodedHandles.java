@@ -10,6 +10,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the handles in an operation, also those inside strings: queues, registers and the snapshots of new structures
@@ -24,13 +25,18 @@ public final class EncodedHandles {
 
     /** Returns the handles in a value, which can be a string with the JSON of an operation. */
     public static List<Handle> in(JsonValue value) {
+        return outside(null, value);
+    }
+
+    /** Does the same without the members that have a name. */
+    public static List<Handle> outside(@Nullable String skipped, JsonValue value) {
         List<Handle> found = new ArrayList<>();
-        search(value, found);
+        search(value, skipped, found);
         return found;
     }
 
     /* The recursion is limited, because each level of JSON inside a string doubles the length of its quotes. */
-    private static void search(JsonValue value, List<Handle> found) {
+    private static void search(JsonValue value, @Nullable String skipped, List<Handle> found) {
         if (value instanceof JsonObject object) {
             Handle handle = Handle.read(object);
             if (handle != null) {
@@ -41,16 +47,18 @@ public final class EncodedHandles {
                 found.add(new Handle(source.value()));
             }
             for (int i = 0; i < object.size(); i++) {
-                search(object.value(i), found);
+                if (!object.name(i).equals(skipped)) {
+                    search(object.value(i), skipped, found);
+                }
             }
         } else if (value instanceof JsonArray array) {
             for (int i = 0; i < array.size(); i++) {
-                search(array.get(i), found);
+                search(array.get(i), skipped, found);
             }
         } else if (value instanceof JsonString text && (text.value().contains("__fluid_handle__")
                 || text.value().contains("/_blobs/"))) {
             try {
-                search(JsonValue.parse(text.value(), LIMITS), found);
+                search(JsonValue.parse(text.value(), LIMITS), skipped, found);
             } catch (ProtocolException plainText) {
                 // It only mentions handles.
             }
