@@ -26,6 +26,8 @@ final class Change {
     final Set<String> writes = new HashSet<>();
     /** The words that it removes if they still have their suggestion. */
     final Set<String> resolves = new HashSet<>();
+    /** What it reverts in removed content. That shows only if it is resubmitted to a copy. */
+    final Set<String> hidden = new HashSet<>();
     final Set<String> parts = new HashSet<>();
     View after;
     /** Whether it is an undo or a redo. */

@@ -95,6 +95,7 @@ final class Intents {
         Set<String> open = concurrent((pending.getFirst().followsPending ? sendable() : pending).stream()
                 .mapToInt(change -> change.seen).min().orElseThrow());
         open.addAll(withdrawn);
+        pending.forEach(change -> open.addAll(change.hidden));
         open.addAll(oracle.order.swapped);
         oracle.requireSame(pending.getLast().after, oracle.at(point), open, Invariant.AS_INTENDED,
                 "the result of the edits of " + tab);

@@ -356,6 +356,9 @@ final class Oracle {
                 // A redo counts as a new write.
                 if (View.isKey(entry.place()) && writers.stream().allMatch(each -> each.reverts && !each.redoes)
                         && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen) {
+                    // Of several pending undos, only the last one is corrected.
+                    require(writers.size() > 1, NOTHING_VANISHES,
+                            () -> "an undo has overwritten a concurrent value of " + entry.place());
                     overwritten.put(entry.place(), writers.getLast());
                 }
             } else if (any((change, name) -> change.moves.contains(name) && !after.has(name), lineage)) {

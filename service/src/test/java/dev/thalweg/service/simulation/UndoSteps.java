@@ -139,6 +139,8 @@ final class UndoSteps {
             entry.changes.add(change);
             permit(change, entry, redo);
             if (entry.uncertain) {
+                change.hidden.addAll(entry.edit.touched);
+                change.hidden.removeAll(change.before.changes(after));
                 all().forEach(other -> other.disturbed.addAll(entry.edit.touched));
             }
         }
