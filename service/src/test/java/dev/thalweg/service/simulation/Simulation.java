@@ -22,6 +22,7 @@ final class Simulation {
     /**
      * The result of a script.
      *
+     * @param steps     those up to the violation
      * @param violation null if all invariants have held
      * @param effects   the features of the steps that have had an effect
      */
@@ -42,9 +43,11 @@ final class Simulation {
         LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
         TurboFilter quiet = quiet(Thread.currentThread());
         logs.addTurboFilter(quiet);
+        List<Step> played = new ArrayList<>();
         try {
             world.begin();
             for (Step step : steps) {
+                played.add(step);
                 world.trace.add(step.toString());
                 world.aimed = step.isAimed();
                 if (step.action().effect.apply(world, step.slot(), Step.random(step.choice()))) {
@@ -63,7 +66,7 @@ final class Simulation {
         }
         int tasks = world.scheduler.scheduled();
         world.jobs.close();
-        return new Run(steps, world.oracle.violation(), world.trace, effects, tasks, world.oracle.excuses);
+        return new Run(played, world.oracle.violation(), world.trace, effects, tasks, world.oracle.excuses);
     }
 
     /* The service logs each simulated failure. */
