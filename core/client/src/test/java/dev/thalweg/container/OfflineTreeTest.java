@@ -279,6 +279,23 @@ class OfflineTreeTest {
         assertThat(notes(ben).get(EDITS - 1).toJson().toJson()).contains("latest");
     }
 
+    @Test
+    void theSizeOfAResubmittedEditHardlyDependsOnTheNumberOfEdits() {
+        assertThat(charactersPerEdit(8 * EDITS)).isLessThan(1.5 * new OfflineTreeTest().charactersPerEdit(EDITS));
+    }
+
+    private double charactersPerEdit(int edits) {
+        Random random = new Random(1);
+        for (int i = 0; i < edits; i++) {
+            editAnything(ada, random);
+            editAnything(ben, random);
+        }
+        rig.service.settle();
+        int before = rig.operations().size();
+        comeBack();
+        return rig.operations().stream().skip(before).mapToDouble(message -> message.toString().length()).sum() / edits;
+    }
+
     private static void editAnything(Peer peer, Random random) {
         TreeNode notes = notes(peer);
         int index = random.nextInt(notes.size());

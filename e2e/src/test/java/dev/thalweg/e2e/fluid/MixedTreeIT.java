@@ -14,6 +14,8 @@ class MixedTreeIT {
     @Timeout(3600)
     void allClientsEndEqual() throws Exception {
         // With seed 32, Fluid loads a summary in which a commit has other paths in its branch than in the trunk.
-        MixedRuns.assertAllEndEqual("trees", IntStream.of(1, 2, 3, 4, 32), TreeSubject::new);
+        // With the last one, it fails if an operation names only some of the empty cells of a commit.
+        MixedRuns.assertAllEndEqual("trees", IntStream.of(1, 2, 3, 4, 32, TreeSubject.ONE_ARRAY + 24),
+                TreeSubject::new);
     }
 }

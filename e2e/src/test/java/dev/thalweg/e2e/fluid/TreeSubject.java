@@ -29,9 +29,12 @@ import org.jspecify.annotations.Nullable;
  * A SharedTree in a {@link MixedRun}, with a recursive array as its root. {@code e2e/stock/trees.mjs} has the same
  * schema and edits. Fluid's clients can view the tree only if the derived schema equals theirs.
  *
- * @param seed every third one makes Fluid's clients write their newer formats
+ * @param seed every third one makes Fluid's clients write their newer formats; from {@link #ONE_ARRAY} on, all edits
+ *             are in the root, whose empty cells the clients must then order
  */
 record TreeSubject(int seed, RandomGenerator random) implements RunSubject<RandomEdit> {
+    static final int ONE_ARRAY = 1_000_000;
+
     private record Note(@Identifier @Nullable String id, String text, List<String> votes, @Nullable Handle link) {
         Note(String text) {
             this(null, text, List.of(), null);
@@ -56,6 +59,8 @@ record TreeSubject(int seed, RandomGenerator random) implements RunSubject<Rando
             "move", "move", "move", "text", "link", "vote", "pin", "tag", "transaction", "constrained", "aborted",
             "undo",
             "undo", "undo", "redo");
+    private static final List<String> ARRAY_KINDS = List.of("insert", "insert", "insert", "insert", "remove", "remove",
+            "move", "move", "move", "transaction", "undo", "undo", "redo");
 
     @Override
     public ChannelType<?> type() {
@@ -69,7 +74,14 @@ record TreeSubject(int seed, RandomGenerator random) implements RunSubject<Rando
 
     @Override
     public List<RandomEdit> next(JsonValue state) {
-        return RandomEdit.turn(random, KINDS, TRANSACTIONS);
+        return seed < ONE_ARRAY ? RandomEdit.turn(random, KINDS, TRANSACTIONS)
+                : inRoot(RandomEdit.turn(random, ARRAY_KINDS, TRANSACTIONS));
+    }
+
+    private static List<RandomEdit> inRoot(List<RandomEdit> edits) {
+        return edits.stream().map(edit -> new RandomEdit(edit.kind(),
+                List.of(0, edit.numbers().get(1), edit.pick(2, 2), 0, edit.numbers().get(4)), inRoot(edit.edits())))
+                .toList();
     }
 
     @Override

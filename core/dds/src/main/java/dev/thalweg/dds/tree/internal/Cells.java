@@ -30,11 +30,6 @@ final class Cells {
         }
     }
 
-    /** Receives a cell with the numbers of all cells and of filled cells before it. */
-    interface Visitor {
-        void visit(Cell cell, int position, int index);
-    }
-
     private Block root = new Block(2);
 
     /** Returns the number of filled cells. */
@@ -50,6 +45,11 @@ final class Cells {
     /** Returns a cell by its position among all cells. */
     Cell at(int position) {
         return find(position, false);
+    }
+
+    /** Returns the position of a filled cell among all cells, or their number if the index is the {@link #size}. */
+    int position(int index) {
+        return index == root.filled ? root.total : before(filled(index), false);
     }
 
     private Cell find(int index, boolean filled) {
@@ -105,30 +105,6 @@ final class Cells {
                 nodes(child, into);
             } else if (block.items[i] instanceof Cell cell && cell.node != null) {
                 into.add(cell.node);
-            }
-        }
-    }
-
-    /** Visits the empty cells, in order. */
-    void forEachEmpty(Visitor visitor) {
-        forEachEmpty(root, 0, 0, visitor);
-    }
-
-    private static void forEachEmpty(Block block, int firstPosition, int firstIndex, Visitor visitor) {
-        int position = firstPosition;
-        int index = firstIndex;
-        for (int i = 0; block.filled < block.total && i < block.size; i++) {
-            if (block.items[i] instanceof Block child) {
-                forEachEmpty(child, position, index, visitor);
-                position += child.total;
-                index += child.filled;
-            } else if (block.items[i] instanceof Cell cell) {
-                if (cell.node == null) {
-                    visitor.visit(cell, position, index);
-                } else {
-                    index++;
-                }
-                position++;
             }
         }
     }

@@ -5,17 +5,22 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the marks of one array.
  *
- * <p>Fluid orders the empty cells of two changes by what each one names. It assumes that a change that names a cell of
- * some commit also names all empty cells of that and later commits, and that a new cell comes before the empty cells
- * that its change does not name. So an ordinary edit names none, and an undo or a resubmission only as many as needed.
+ * <p>Fluid orders the empty cells of two changes by what each one names. A new cell comes before the empty cells that
+ * its change does not name, so an ordinary edit names none. A change that names a cell of some commit must name all
+ * empty cells of that commit, and those of later commits in the same gap between two elements.
+ *
+ * <p>Fluid's own changes name the later ones of the whole array, which makes the size of a resubmission quadratic. But
+ * it only compares cells of one gap. If a removal joins two gaps, both changes learn of its cell, which separates them.
  */
 final class MarkWriter {
     static final int NONE = 0;
@@ -62,11 +67,12 @@ final class MarkWriter {
 
     Unit unit(Cell cell) {
         Unit unit = byCell.get(cell);
-        if (unit == null) {
-            unit = new Unit(cell, Cells.before(cell, false), Cells.before(cell, true));
-            byCell.put(cell, unit);
-            units.add(unit);
-        }
+        return unit != null ? unit : add(new Unit(cell, Cells.before(cell, false), Cells.before(cell, true)));
+    }
+
+    private Unit add(Unit unit) {
+        byCell.put(unit.cell, unit);
+        units.add(unit);
         return unit;
     }
 
@@ -119,13 +125,37 @@ final class MarkWriter {
                 oldest = Math.min(oldest, cell.name.revision.order);
             }
         }
-        if (oldest != Integer.MAX_VALUE) {
-            int from = oldest;
-            array.cells().forEachEmpty((cell, position, index) -> {
-                if (cell.name != null && cell.name.revision.order >= from && !byCell.containsKey(cell)) {
-                    units.add(new Unit(cell, position, index));
+        if (oldest == Integer.MAX_VALUE) {
+            return;
+        }
+        Set<Integer> gaps = new HashSet<>();
+        Set<Revision> revisions = new HashSet<>();
+        // The loop also visits the units that it adds.
+        for (int i = 0; i < units.size(); i++) {
+            Unit unit = units.get(i);
+            Name name = unit.cell.name;
+            if (name != null && gaps.add(unit.index)) {
+                addGap(unit.index, oldest);
+            }
+            if (name != null && revisions.add(name.revision)) {
+                for (Name other : name.revision.names()) {
+                    if (other.place instanceof Cell cell && cell.owner == array) {
+                        unit(cell);
+                    }
                 }
-            });
+            }
+        }
+    }
+
+    /* Adds the empty cells directly before an index, except for those of commits before the oldest one. */
+    private void addGap(int index, int oldest) {
+        Cells cells = array.cells();
+        int end = cells.position(index);
+        for (int position = index == 0 ? 0 : cells.position(index - 1) + 1; position < end; position++) {
+            Cell cell = cells.at(position);
+            if (cell.name != null && cell.name.revision.order >= oldest && !byCell.containsKey(cell)) {
+                add(new Unit(cell, position, index));
+            }
         }
     }
 
