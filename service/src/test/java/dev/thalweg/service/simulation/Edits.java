@@ -134,6 +134,7 @@ final class Edits {
         Oracle.Item item = world.oracle.create(forbidden && "wv".indexOf(kind) >= 0 ? 'x' : kind, user, place);
         created.add(item);
         // A transaction can remove it again.
+        change.context.addAll(List.of(place.split("/")));
         if ("kcbwrm".indexOf(kind) >= 0) {
             change.parts.add(kind == 'r' || kind == 'm' ? Board.MATRIX : Board.TREE);
         }

@@ -104,8 +104,8 @@ final class Intents {
         }
     }
 
-    /** Notes that returned work cannot show what its user has overwritten or removed in another tab of the device. */
-    void returned(View work) {
+    /** Notes that the joined edits of several tabs cannot show what their user has overwritten or removed in another one. */
+    void joined(View work) {
         List<Change> changes = sendable();
         for (Change change : changes) {
             for (View.Entry entry : change.after.without(change.before)) {

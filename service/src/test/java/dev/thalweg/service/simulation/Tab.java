@@ -96,6 +96,9 @@ final class Tab {
 
     private void opened(Container first) {
         follow(first);
+        if (first.dirty()) {
+            intents.joined(new View(first));
+        }
         first.onReturnedWork(work -> {
             receive(work.document(), work.edits());
             work.dismiss();
@@ -169,7 +172,7 @@ final class Tab {
         View view = new View(document);
         world.note(name + " gets back " + view.without(world.oracle.latest()) + ": " + edits.getFirst().reason());
         user.returned.addAll(view.names());
-        intents.returned(view);
+        intents.joined(view);
     }
 
     boolean isOpen() {
