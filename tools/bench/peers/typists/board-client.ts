@@ -64,6 +64,7 @@ const LABELS: Record<string, string> = {
   millis: "CPU, ms",
   longest: "longest task, ms",
   kB: "received, kB",
+  sent: "sent, kB",
   MB: "memory, MB",
   allMillis: "CPU with all descriptions read, ms",
   allMB: "memory with all descriptions read, MB",

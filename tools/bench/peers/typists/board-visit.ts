@@ -86,12 +86,12 @@ async function comeBack() {
     const now = threadMillis();
     [longest, last] = [Math.max(longest, now - last), now];
   };
-  const [timer, start] = [setInterval(tick, 2), processMillis()];
+  const [timer, bytes, start] = [setInterval(tick, 2), traffic().up, processMillis()];
   ada.connect();
   await ada.synced();
   tick();
   clearInterval(timer);
-  const figures = { millis: processMillis() - start, longest };
+  const figures = { millis: processMillis() - start, longest, sent: (traffic().up - bytes) / 1000 };
 
   const reader = await boards.open(task.port, task.id!, "Eve");
   const titles = (board: Board) => indexes(board.length()).map((index) => board.title(index));

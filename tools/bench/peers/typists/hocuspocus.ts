@@ -16,6 +16,10 @@ const server = new Server({
   quiet: true,
   extensions: [sqlite],
   websocketOptions: { perMessageDeflate: compressed !== undefined },
+  // Loading a document of less than 1 MiB queues a broadcast of it, which its first user would get as a second copy.
+  async afterLoadDocument({ document }) {
+    document.flush();
+  },
   async onAuthenticate({ token, documentName }) {
     if (!permits(token, documentName)) throw new Error("invalid token");
   },

@@ -15,6 +15,7 @@ import dev.thalweg.bench.load.ServiceBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
 import dev.thalweg.bench.replica.DraftsBenchmark;
+import dev.thalweg.bench.replica.RejectedUsersBenchmark;
 import dev.thalweg.bench.replica.RejectionsBenchmark;
 import dev.thalweg.bench.replica.ReplicaBenchmark;
 import dev.thalweg.bench.size.SizeReport;
@@ -23,6 +24,7 @@ import dev.thalweg.bench.structures.StructuresBenchmark;
 import dev.thalweg.bench.text.TextBenchmark;
 import dev.thalweg.bench.typists.ClientBenchmark;
 import dev.thalweg.bench.typists.FirstEditBenchmark;
+import dev.thalweg.bench.typists.ThroughputBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
 import dev.thalweg.bench.webrtc.WebRtcBenchmark;
 import picocli.CommandLine;
@@ -36,7 +38,7 @@ import picocli.CommandLine.Command;
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class,
     GrowthBenchmark.class, SummariesBenchmark.class, BoardBenchmark.class, HistoryBenchmark.class,
-    ReplicaBenchmark.class, DraftsBenchmark.class,
+    ReplicaBenchmark.class, DraftsBenchmark.class, RejectedUsersBenchmark.class, ThroughputBenchmark.class,
     RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
