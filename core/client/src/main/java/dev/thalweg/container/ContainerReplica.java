@@ -48,6 +48,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     /* The batch that is being applied, or null for a message of the log. */
     private @Nullable Prepared applying;
     private @Nullable Problem found;
+    /* Of the message that is being applied. */
+    private boolean overtaken;
 
     ContainerReplica(Source source, ChannelTypes types) throws ProtocolException {
         maxBytes = source.maxBytes();
@@ -194,9 +196,15 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
     @Override
     public MessageDecoder.Content decode(SequencedMessage message, String clientId) throws ProtocolException {
-        return applying != null ? applying.contents.removeFirst()
+        MessageDecoder.Content content = applying != null ? applying.contents.removeFirst()
                 : MessageDecoder.decode(message, clientId, container.parts.chunks,
                         unpacked -> bytes += require(MemoryEstimate.of(unpacked)));
+        overtaken = content instanceof MessageDecoder.Content.Envelopes several && isOvertaken(several.marks());
+        return content;
+    }
+
+    private static boolean isOvertaken(MessageDecoder.Marks marks) {
+        return JsonValue.of(true).equals(marks.metadata().get("overtaken"));
     }
 
     @Override
@@ -206,7 +214,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             return;
         }
         note(checks.before(operation));
-        copies.applied(operation, context);
+        copies.applied(operation, context, overtaken);
         for (Observer observer : observers) {
             observer.before(operation);
         }
@@ -360,7 +368,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         public boolean concurrent() {
             // A batch that is sent again has a later reference sequence number than the state in which it was made.
             SequencedMessage message = messages.get(0);
-            return JsonValue.of(true).equals(first.metadata().get("overtaken")) || container.parts.recent.hasOtherAfter(
+            return isOvertaken(first) || container.parts.recent.hasOtherAfter(
                     message.referenceSequenceNumber(), String.valueOf(message.clientId()), first.batchId());
         }
 

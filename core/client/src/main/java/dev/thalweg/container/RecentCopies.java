@@ -25,7 +25,7 @@ final class RecentCopies {
     private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Rebasing.OUTDATED);
 
     /**
-     * @param removal the latest removal that it reverts, or 0
+     * @param removal the latest removal that it names, or 0
      * @param key     the key that it writes in a map, or null
      */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
@@ -35,7 +35,7 @@ final class RecentCopies {
     private final int loadedAt;
     /* Those after the minimum sequence number, oldest first. */
     private final ArrayDeque<Edit> edits = new ArrayDeque<>();
-    /* Those of them that revert a removal. Every operation is compared with these. */
+    /* Those of them that name a removal. Every operation is compared with these. */
     private final ArrayDeque<Edit> copies = new ArrayDeque<>();
 
     RecentCopies(Container container, int loadedAt) {
@@ -43,8 +43,12 @@ final class RecentCopies {
         this.loadedAt = loadedAt;
     }
 
-    /** Called for each operation that is applied. */
-    void applied(Operation operation, OperationContext context) {
+    /**
+     * Called for each operation that is applied.
+     *
+     * @param overtaken whether it was made in an earlier state than that of its reference sequence number
+     */
+    void applied(Operation operation, OperationContext context, boolean overtaken) {
         while (!edits.isEmpty() && edits.getFirst().sequenceNumber <= context.minimumSequenceNumber()) {
             if (edits.removeFirst().removal > 0) {
                 copies.removeFirst();
@@ -53,7 +57,7 @@ final class RecentCopies {
         String path = operation.path();
         List<Original> names = names(operation.edit());
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
-                context.referenceSequenceNumber(),
+                overtaken ? 0 : context.referenceSequenceNumber(),
                 bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
                 restoresTree(operation) ? Integer.MAX_VALUE : removal(names), key(operation));
         if (edit != null && !edit.equals(edits.peekLast())) {
@@ -111,8 +115,8 @@ final class RecentCopies {
     private static int removal(List<Original> names) {
         int removal = 0;
         for (Original name : names) {
-            if (name.isCopy()) {
-                removal = Math.max(removal, name.removal() < 0 ? Integer.MAX_VALUE : name.removal());
+            for (Original each = name; each != null; each = each.beside()) {
+                removal = Math.max(removal, each.isCopy() && each.removal() < 0 ? Integer.MAX_VALUE : each.removal());
             }
         }
         return removal;

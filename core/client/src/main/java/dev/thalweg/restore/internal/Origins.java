@@ -39,7 +39,8 @@ final class Origins {
         Map.Entry<Integer, Range> entry = removed.floorEntry(earlier);
         Original first = entry == null ? null : entry.getValue().name();
         return entry == null || first == null || earlier - entry.getKey() >= entry.getValue().length() ? null
-                : new Original(first.removal(), first.position() + earlier - entry.getKey(), -1, null);
+                : new Original(first.removal(), first.position() + earlier - entry.getKey(), -1,
+                        earlier == entry.getKey() ? first.beside() : null);
     }
 
     /** Returns the end of the elements from an earlier position on that one insertion can name, at most a limit. */

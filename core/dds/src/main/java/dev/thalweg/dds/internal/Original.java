@@ -15,28 +15,33 @@ import org.jspecify.annotations.Nullable;
  *                  author has sent from the removal on
  * @param position  that of the first one just before the removal
  * @param exchanged -1, or the position of a delimiter of blocks that a restore has kept in the place of the original.
- *                  The inserted unit then stands for that delimiter. {@link #BEFORE} or {@link #BEHIND} if the
- *                  insertion is no copy, and was made next to the removed unit
- * @param beside    for a copy, a neighbour of the original that another client has removed later, or null
+ *                  The inserted unit then stands for that delimiter. {@link #BEHIND} if the insertion is no copy of
+ *                  the removed unit, but belongs behind it
+ * @param beside    the next name of the same insertion, which has {@link #BEHIND}, or null
  */
 public record Original(int removal, int position, int exchanged, @Nullable Original beside) {
-    /** The insertion was made before the unit. */
-    public static final int BEFORE = -2;
-    /** It was made behind the unit. */
-    public static final int BEHIND = -3;
-    /* The members of an encoded insertion for the values -1, BEFORE and BEHIND. */
-    private static final String[] MEMBERS = {"revives", "precedes", "follows"};
+    /** The insertion belongs behind the unit. */
+    public static final int BEHIND = -2;
+    /** The number of names with {@link #BEHIND} that an insertion can have. */
+    public static final int MAX_NEIGHBOURS = 32;
 
-    /** Returns the name in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
+    /** Returns the names in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
     public static @Nullable Original read(JsonObject insertion) {
         Original found = null;
-        for (int i = MEMBERS.length - 1; i >= 0; i--) {
-            if (insertion.get(MEMBERS[i]) instanceof JsonArray name && number(name, 1) >= 0) {
-                found = new Original(number(name, 0), number(name, 1), i > 0 ? -1 - i : Math.max(-1, number(name, 2)),
-                        found);
+        if (insertion.get("follows") instanceof JsonArray names) {
+            for (int i = Math.min(names.size() / 2, MAX_NEIGHBOURS) * 2 - 2; i >= 0; i -= 2) {
+                found = number(names, i + 1) < 0 ? found
+                        : new Original(number(names, i), number(names, i + 1), BEHIND, found);
             }
         }
-        return found;
+        return insertion.get("revives") instanceof JsonArray name && number(name, 1) >= 0
+                ? new Original(number(name, 0), number(name, 1), Math.max(-1, number(name, 2)), found) : found;
+    }
+
+    /** Returns some names, or none, followed by another one. */
+    public static Original join(@Nullable Original names, Original last) {
+        return names == null ? last
+                : new Original(names.removal, names.position, names.exchanged, join(names.beside, last));
     }
 
     /** Returns whether the insertion brings the units back. */
@@ -51,14 +56,17 @@ public record Original(int removal, int position, int exchanged, @Nullable Origi
 
     /** Adds a name, if there is one, to an encoded insertion, and returns that. */
     public static JsonObject.Builder write(@Nullable Original name, JsonObject.Builder insertion) {
+        List<JsonValue> numbers = new ArrayList<>(0);
         for (Original each = name; each != null; each = each.beside) {
-            List<JsonValue> numbers = new ArrayList<>();
             numbers.add(JsonValue.of(each.removal));
             numbers.add(JsonValue.of(each.position));
             if (each.exchanged >= 0) {
                 numbers.add(JsonValue.of(each.exchanged));
             }
-            insertion.put(MEMBERS[Math.max(0, -1 - each.exchanged)], new JsonArray(numbers));
+            if (each.isCopy() || each.beside == null) {
+                insertion.put(each.isCopy() ? "revives" : "follows", new JsonArray(numbers));
+                numbers = new ArrayList<>();
+            }
         }
         return insertion;
     }

@@ -197,7 +197,7 @@ final class MatrixKernel
             axis.count(edit);
             Tracked tracked = null;
             if (operation.revertible != null) {
-                tracked = new Tracked(axis.sequence, edit, true);
+                tracked = new Tracked(axis.sequence, edit);
                 operation.revertible.add(axis, tracked);
             }
             operation.stamps.add(axis.sequence.local(edit, at, tracked));
@@ -227,7 +227,7 @@ final class MatrixKernel
                 axis.count(edit);
                 Tracked tracked = null;
                 if (operation.revertible != null) {
-                    tracked = Tracked.remote(axis.sequence, edit, true);
+                    tracked = new Tracked(axis.sequence, edit);
                     operation.revertible.add(axis, tracked);
                 }
                 axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), tracked);

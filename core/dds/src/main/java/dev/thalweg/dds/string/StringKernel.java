@@ -248,7 +248,7 @@ final class StringKernel
             if (!(edit instanceof SequenceEdit.Insert insert && insert.length() == 0)) {
                 Tracked tracked = null;
                 if (operation.revertible != null) {
-                    tracked = Tracked.remote(sequence, edit, false);
+                    tracked = new Tracked(sequence, edit);
                     operation.revertible.edits.add(tracked);
                 }
                 sequence.remote(edit, clientId, reference, sequenceNumber, tracked);

@@ -21,8 +21,6 @@ public final class Anchor {
     final boolean slides;
     /** Whether it moves to the copy of its unit when a removal is reverted. */
     boolean followsCopies;
-    /** Whether the tombstone of its unit stays for it, because another client may bring that unit back. */
-    boolean waits;
     /** The pending edit of which it is an end. */
     @Nullable
     Stamp owner;

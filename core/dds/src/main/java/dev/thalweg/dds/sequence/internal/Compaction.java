@@ -21,12 +21,21 @@ final class Compaction {
     void expire(RunSet set) {
         set.expired = true;
         for (int i = 0; i < set.size(); i++) {
-            queue(set.get(i));
+            Run left = set.get(i);
+            Run right = left;
+            queue(left);
+            // The tombstones next to it may have been kept for it.
+            for (int j = 0; j < LogicalOrder.REACH && (left.previous.live == 0 || right.next.live == 0); j++) {
+                left = left.previous.live == 0 ? left.previous : left;
+                right = right.next.live == 0 ? right.next : right;
+                queue(left);
+                queue(right);
+            }
         }
         set.clear();
     }
 
-    void queue(Run run) {
+    private void queue(Run run) {
         Node leaf = run.parent;
         if (leaf != null && !leaf.queued) {
             leaf.queued = true;
@@ -70,6 +79,7 @@ final class Compaction {
             if (obsolete(run)) {
                 dropped += run.sequenced;
                 run.parent = null;
+                LogicalOrder.unlink(run);
                 markers.remove(run);
                 if (run.name != null) {
                     tree.named.remove(run.name);
@@ -92,7 +102,7 @@ final class Compaction {
     }
 
     private static boolean obsolete(Run run) {
-        return run.original == null && run.copy == null && expired(run) && !run.isAwaited();
+        return run.original == null && run.copy == null && expired(run) && (run.name == null || !LogicalOrder.isNeeded(run));
     }
 
     private static boolean expired(Run run) {
@@ -125,9 +135,6 @@ final class Compaction {
         if (run.tags != null) {
             run.tags = Tracked.current(run.tags);
         }
-        if (run.neighbour != null && !run.hasRemovedNeighbour()) {
-            run.neighbour = null;
-        }
     }
 
     private static void joinRuns(Node leaf) {
@@ -140,7 +147,7 @@ final class Compaction {
             for (; to < leaf.count; to++) {
                 Run next = (Run) leaf.items[to];
                 if (length + next.length > MAX_JOINED || !plainText(first) || !plainText(next)
-                        || !first.properties.equals(next.properties)) {
+                        || next.previous != leaf.items[to - 1] || !first.properties.equals(next.properties)) {
                     break;
                 }
                 length += next.length;
@@ -156,7 +163,7 @@ final class Compaction {
 
     private static boolean plainText(Run run) {
         return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
-                && run.original == null && run.copy == null && run.neighbour == null && run.content instanceof String;
+                && run.original == null && run.copy == null && run.content instanceof String;
     }
 
     private static void join(Node leaf, int from, int to, int length) {
@@ -167,6 +174,7 @@ final class Compaction {
             Run run = (Run) leaf.items[i];
             ((String) run.content).getChars(run.start, run.start + run.length, text, at);
             if (run != first) {
+                LogicalOrder.unlink(run);
                 run.parent = null;
                 if (run.anchors != null) {
                     for (Anchor anchor : run.takeAnchors()) {

@@ -29,54 +29,32 @@ public final class Copies {
         this.sequence = sequence;
     }
 
-    /** Notes the name of a run whose first removal has just been sequenced, if it outlasts the window. */
-    void removed(Run run, int sequenceNumber) {
-        // Pending units are resubmitted before all tombstones at their position, so that only a name keeps their place.
-        boolean names = run.removedByOthers && !sequence.pending.isEmpty();
-        Run left = names ? RunTree.nearest(run, Item.SHOWN, false) : null;
-        Run right = names ? RunTree.adjacent(run, true) : null;
-        if ((run.tags != null || run.original != null || run.isAwaited() || isNew(left) || isNew(right))
-                && run.insertion.sequenceNumber < sequenceNumber) {
-            register(run, key(sequenceNumber, RunTree.before(run, View.at(sequenceNumber - 1))));
-        }
-        noteBeside(run, sequenceNumber, false);
-        noteBeside(run, sequenceNumber, true);
-        for (; left != null && isNew(left)
-                && (left.neighbour == null || left.follows); left = RunTree.nearest(left, Item.SHOWN, false)) {
-            setNeighbour(left, run, false);
-        }
-        for (Run last = run; right != null && isNew(right)
-                && right.neighbour == null; right = RunTree.adjacent(right, true)) {
-            last = lastUnit(last);
-            setNeighbour(right, last, true);
+    /** Called when an edit leaves the window. Notes the names of its tombstones that stay. */
+    void expiring(Stamp stamp) {
+        for (int i = 0; i < stamp.size(); i++) {
+            Run run = stamp.get(i);
+            if (run.firstRemoval() == stamp && (run.original != null || LogicalOrder.isNeeded(run))) {
+                register(run, key(run, stamp));
+            }
         }
     }
 
-    /* The other client may have forgotten the adjacent tombstones, so their copies must tell it on which side they are. */
-    private static void noteBeside(Run run, int sequenceNumber, boolean forward) {
-        for (Run each = run; run.removedByOthers && (each = RunTree.adjacent(each, forward)) != null
-                && each.shown == 0 && each.tags != null && each.beside == null;) {
-            each.beside = new Original(sequenceNumber,
-                    RunTree.before(run, View.at(sequenceNumber - 1)) + (forward ? run.length - 1 : 0),
-                    forward ? Original.BEHIND : Original.BEFORE, null);
-        }
-    }
-
-    private static boolean isNew(@Nullable Run run) {
-        return run != null && run.pending() && run.original == null;
-    }
-
-    private Run lastUnit(Run run) {
-        return run.length == 1 ? run : sequence.tree.split(run, run.length - 1);
+    /* Returns null for units that no sequenced state has had, or whose name is forgotten. */
+    private static @Nullable Long key(Run tombstone, Stamp removal) {
+        int number = removal.sequenceNumber;
+        return removal.expired || removal.pending() || tombstone.insertion.sequenceNumber >= number ? tombstone.name
+                : Long.valueOf(key(number, RunTree.before(tombstone, View.at(number - 1))));
     }
 
     private static long key(int sequenceNumber, int position) {
         return ((long) sequenceNumber << 32) + position;
     }
 
-    private void register(Run tombstone, long key) {
-        tombstone.name = key;
-        sequence.tree.named.put(tombstone.name, tombstone);
+    private void register(Run tombstone, @Nullable Long key) {
+        if (key != null) {
+            tombstone.name = key;
+            sequence.tree.named.put(key, tombstone);
+        }
     }
 
     /** Called when the number of edits that were sent for a pending stamp changes. */
@@ -92,11 +70,15 @@ public final class Copies {
      */
     @Nullable
     Original name(@Nullable Run tombstone, int limit, int before) {
-        Stamp removal = tombstone == null ? null : tombstone.firstRemoval();
-        if (tombstone == null || removal == null || !removal.pending() || removal.order >= limit) {
+        if (tombstone == null) {
+            return null;
+        }
+        Stamp removal = tombstone.firstRemoval();
+        if (removal == null || !removal.pending() || removal.order >= limit) {
+            Long key = removal == null ? null : key(tombstone, removal);
             // Until the reconciliation, the copy of another client can be between a pending one and its original.
-            return tombstone == null ? null : tombstone.name == null ? name(tombstone.original, limit, before)
-                    : original(tombstone.name, -1, tombstone.beside);
+            return key == null ? name(tombstone.original, limit, before)
+                    : new Original((int) (key >> 32), (int) (long) key, -1, null);
         }
         int distance = before;
         Iterator<Stamp> older = sequence.pending.descendingIterator();
@@ -108,75 +90,65 @@ public final class Copies {
                 break;
             }
         }
-        return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1, tombstone.beside);
+        return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1, null);
     }
 
-    /** Returns the name of the tombstone next to which a pending run was inserted, or null. */
+    /**
+     * Adds to a name, which may be null, those of the tombstones behind which a run belongs. Of two tombstones, a client
+     * that keeps the earlier one has the later one, too. So each named one was removed later than all before it.
+     */
     @Nullable
-    Original neighbour(Run run) {
-        Long key = run.neighbour != null && run.hasRemovedNeighbour() ? run.neighbour.name : null;
-        return key == null ? null : original(key, run.follows ? Original.BEHIND : Original.BEFORE, null);
-    }
-
-    private static Original original(long key, int exchanged, @Nullable Original beside) {
-        return new Original((int) (key >> 32), (int) key, exchanged, beside);
+    Original withNeighbours(@Nullable Original name, Run run, int limit, int before) {
+        View view = new View(null, View.LATEST, true, limit);
+        Original all = name;
+        int latest = name == null ? 0 : name.removal();
+        Run each = run.previous;
+        for (int i = 0; i < LogicalOrder.REACH && each.lengthIn(view) == 0; i++, each = each.previous) {
+            Original next = view.includes(each.insertion) ? name(each, limit, before) : null;
+            // The negative numbers of pending removals count as the highest.
+            if (next != null && next.removal() + Integer.MIN_VALUE > latest + Integer.MIN_VALUE) {
+                latest = next.removal();
+                all = Original.join(all, new Original(latest, next.position() + each.length - 1, Original.BEHIND, null));
+            }
+        }
+        return all;
     }
 
     /**
      * Called for an insertion that has just been applied.
      *
-     * @param left its neighbour in the view
-     * @param view that of its sender, or null if it is pending
+     * @param left its neighbour in the view of its sender
      */
-    void inserted(Run run, SequenceEdit.Insert insert, @Nullable Run left, @Nullable View view) {
-        Run right = view == null ? null : RunTree.adjacent(run, true);
-        right = right == null || right.shown > 0 ? null : sequence.tree.find(insert.position() + run.length, view);
-        if (right != null && mayReturn(right)) {
-            setNeighbour(run, right, false);
-        } else if (left != null && mayReturn(left)) {
-            setNeighbour(run, lastUnit(left), true);
-        } else if (insert.original() == null && left != null && left.neighbour != null && left.neighbour.copy == null) {
-            setNeighbour(run, left.neighbour, left.follows);
+    void inserted(Run run, @Nullable Original name, @Nullable Run left) {
+        sequence.order.place(left, run);
+        Original neighbour = name != null && name.isCopy() ? name.beside() : name;
+        while (neighbour != null && !follow(run, neighbour)) {
+            neighbour = neighbour.beside();
         }
-        Original name = insert.original();
-        if (name != null && name.beside() != null && view != null && run.neighbour == null) {
-            link(run.insertion, name.beside());
-        }
-        if (name != null) {
+        if (name != null && name.isCopy()) {
             link(run.insertion, name);
         }
-        changed |= view != null && run.neighbour != null && !sequence.pending.isEmpty();
+        changed |= !sequence.pending.isEmpty() && 
+                (name != null || !run.pending() && (run.previous.live == 0 || run.next.live == 0));
     }
 
-    private static boolean mayReturn(Run run) {
-        return run.removals != null && (run.tags != null || run.copy != null);
-    }
-
-    private static void setNeighbour(Run run, @Nullable Run tombstone, boolean follows) {
-        run.neighbour = tombstone;
-        run.follows = follows;
+    /* Puts a run behind a removed unit. Returns false if this client lacks that. */
+    private boolean follow(Run run, Original name) {
+        View view = viewBefore(run.insertion, name.removal());
+        long key = key(name.removal(), name.position());
+        Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
+        if (unit == null || unit.removals == null) {
+            return false;
+        }
+        shorten(unit, view == null ? 1 : sequence.tree.foundOffset + 1);
+        sequence.order.place(unit, run);
+        return true;
     }
 
     /* Finds the tombstones of a name, as far as this client has them. */
     private void link(Stamp stamp, Original name) {
         View view = viewBefore(stamp, name.removal());
         if (view == null && (name.removal() <= 0 || name.removal() > stamp.reference)) {
-            return;
-        }
-        if (!name.isCopy()) {
-            Run run = stamp.get(0);
-            long key = key(name.removal(), name.position());
-            Run next = view == null ? named(key)
-                    : isolate(sequence.tree.find(name.position(), view), sequence.tree.foundOffset);
-            if (next != null && next.removedAt() == name.removal() && stamp.pending()) {
-                register(next, key);
-            }
-            boolean follows = name.exchanged() == Original.BEHIND;
-            if (next != null && follows) {
-                shorten(next, 1);
-            }
-            setNeighbour(run, next, follows);
-            changed |= next != null && stamp.pending();
             return;
         }
         for (Run run = stamp.get(0); run != null;) {
@@ -192,18 +164,24 @@ public final class Copies {
             }
             if (original != null && original.removals != null
                     && (name.removal() < 0 || view == null || original.removedAt() == name.removal())) {
-                if (name.removal() > 0 && stamp.pending()) {
-                    register(original, key);
-                }
                 append(original, run);
+            }
+            if (rest != null) {
+                sequence.order.place(run, rest);
             }
             run = rest;
         }
         Run kept = name.exchanged() < 0 || stamp.pending() ? null
                 : sequence.tree.find(name.exchanged(), View.at(stamp.reference));
-        if (kept != null && stamp.get(0).copy != null && stamp.get(0).length == 1) {
-            stamp.exchanged = isolate(kept, sequence.tree.foundOffset);
-            shorten(Objects.requireNonNull(stamp.exchanged), 1);
+        Run inserted = stamp.get(0);
+        if (kept != null && inserted.original != null && inserted.length == 1) {
+            kept = Objects.requireNonNull(isolate(kept, sequence.tree.foundOffset));
+            shorten(kept, 1);
+            stamp.exchanged = inserted.copy == null ? null : kept;
+            Run place = inserted.previous;
+            LogicalOrder.link(kept, inserted);
+            LogicalOrder.link(place, kept);
+            sequence.order.sequenced(kept);
         }
     }
 
@@ -250,6 +228,7 @@ public final class Copies {
         Run tombstone = new Run("", 0, copy.length, JsonObject.EMPTY, Stamp.OLD);
         tombstone.removals = new Link(Stamp.OLD, null);
         sequence.tree.insertBefore(RunTree.nearest(copy, Item.SEQUENCED, true), tombstone, null);
+        LogicalOrder.link(copy.previous, tombstone);
         register(tombstone, key);
         return tombstone;
     }
@@ -269,6 +248,7 @@ public final class Copies {
         }
         connect(copy, last.copy);
         connect(last, copy);
+        LogicalOrder.link(last, copy);
         if (!copy.pending()) {
             passAnchors(last, copy);
         }

@@ -152,6 +152,7 @@ public final class History {
             sequence.markers.add(run);
             Units.added(run);
             sequence.tree.insertAfter(last, run, null);
+            sequence.order.place(last, run);
             last = run;
         }
     }

@@ -19,15 +19,11 @@ public final class Reconciliation {
             return false;
         }
         sequence.copies.changed = false;
-        boolean changed = false;
-        List<Run> neighbours = new ArrayList<>();
+        boolean changed = sequence.order.arrange();
         for (int i = 0; i < sequence.window.size(); i++) {
             Stamp stamp = sequence.window.get(i);
             for (int j = 0; stamp.edit instanceof SequenceEdit.Insert && j < stamp.size(); j++) {
                 Run copy = stamp.get(j);
-                if (copy.live > 0 && copy.hasRemovedNeighbour()) {
-                    neighbours.add(copy);
-                }
                 for (Run from = copy.live > 0 ? copy.original : null; from != null; from = from.original) {
                     moveEdits(sequence, from, copy, true);
                     renameUnits(from, copy);
@@ -36,26 +32,12 @@ public final class Reconciliation {
             }
         }
         List<Run> due = new ArrayList<>();
-        List<Run> typed = new ArrayList<>();
         for (Stamp stamp : sequence.pending) {
             for (Run run : stamp.inOrder()) {
                 if (run.insertion == stamp && run.original != null
                         && !(run.original.pending() && run.original.original != null)) {
                     due.add(run);
-                } else if (run.insertion == stamp && run.original == null && run.hasRemovedNeighbour()) {
-                    typed.add(run);
                 }
-            }
-        }
-        // Copies are inserted before all tombstones, and an earlier resubmission has moved these there, too.
-        typed.sort(RunTree::compare);
-        for (Run run : typed) {
-            Run next = returned(run, true);
-            Run previous = next == null ? returned(run, false) : null;
-            if (next != null ? RunTree.nearest(run, Item.LIVE, true) != next
-                    : previous != null && RunTree.compare(run, previous) < 0) {
-                sequence.move(run, previous == null ? next : RunTree.nearest(previous, Item.SEQUENCED, true), true);
-                changed = true;
             }
         }
         while (!due.isEmpty()) {
@@ -66,7 +48,7 @@ public final class Reconciliation {
                 if (copy.copy != null) {
                     later.add(copy.copy);
                 }
-                changed |= resolve(sequence, copy, Objects.requireNonNull(copy.original), neighbours);
+                changed |= resolve(sequence, copy, Objects.requireNonNull(copy.original));
             }
             due = later;
         }
@@ -75,41 +57,12 @@ public final class Reconciliation {
         return changed;
     }
 
-    /* Returns the copy of the nearest units that were removed on one side of a pending run and are back, or null. */
-    private static @Nullable Run returned(Run run, boolean forward) {
-        Run neighbour = Objects.requireNonNull(run.neighbour);
-        for (Run each = forward == run.follows ? RunTree.adjacent(neighbour, forward) : neighbour; each != null
-                && each.live == 0; each = RunTree.adjacent(each, forward)) {
-            Run copy = each;
-            while (copy.live == 0 && copy.copy != null) {
-                copy = copy.copy;
-            }
-            // The author has chosen its side of the copies that it had seen.
-            if (copy.live > 0 && (each == neighbour || copy.insertion.sequenceNumber > run.insertion.reference)) {
-                return copy;
-            }
-        }
-        return null;
-    }
-
-    private static boolean resolve(Sequence sequence, Run copy, Run original, List<Run> neighbours) {
+    private static boolean resolve(Sequence sequence, Run copy, Run original) {
         Stamp removal = original.firstRemoval();
         // The service rejects the decision on a suggestion without its removal.
         if (removal != null && (!removal.pending() ? !copy.superseded
                 : removal.range != null || original.properties.has(SuggestionKeys.DECIDED))) {
-            // The copy stays, but goes behind what others have inserted before the original since.
-            Run left = copy;
-            for (Run run : neighbours) {
-                if (run.belongsBefore(original) && RunTree.compare(left, run) < 0
-                        && RunTree.compare(run, original) < 0) {
-                    left = run;
-                }
-            }
-            if (left != copy) {
-                moveInsertions(sequence, copy, left);
-                sequence.move(copy, left, false);
-            }
-            return left != copy;
+            return false;
         }
         Run target = original;
         Run kept = original.insertion.exchanged;
@@ -117,7 +70,6 @@ public final class Reconciliation {
             moveEdits(sequence, kept, original, true);
             target = kept;
         }
-        moveInsertions(sequence, copy, target);
         int position = RunTree.shownBefore(copy);
         int distance = RunTree.shownBefore(target) - position;
         boolean same = removal != null && removal.pending() && Objects.requireNonNull(target.removals).next == null
@@ -147,39 +99,14 @@ public final class Reconciliation {
     /** Called before a pending copy is revoked. If its removal is withdrawn as well, later edits go to the original. */
     static void revoking(Sequence sequence, Run copy) {
         Run original = copy.original;
-        if (original != null && original.removedAt() == Stamp.PENDING) {
-            moveInsertions(sequence, copy, original);
-            if (original.lengthIn(View.before(copy.insertion)) > 0) {
-                // A removal and its undo cancel each other out. That copy is revoked next, and passes on its edits.
-                moveEdits(sequence, copy, original, copy.copy == null);
-            }
-        }
-    }
-
-    /*
-     * Moves the pending insertions directly behind a run. Removed ones stay if their copies may return to them,
-     * or if they had their place before the target was removed.
-     */
-    private static void moveInsertions(Sequence sequence, Run from, Run to) {
-        List<Run> runs = new ArrayList<>();
-        Stamp removal = to.firstRemoval();
-        for (Run run = RunTree.adjacent(from, true); run != null && run != to
-                && run.pending(); run = RunTree.adjacent(run, true)) {
-            if (run.shown > 0 || run.copy == null && (removal == null || removal.order < run.insertion.order)) {
-                runs.add(run);
-            }
-        }
-        Run left = to;
-        for (Run run : runs) {
-            sequence.move(run, left, false);
-            left = run;
+        if (original != null && original.removedAt() == Stamp.PENDING
+                && original.lengthIn(View.before(copy.insertion)) > 0) {
+            // A removal and its undo cancel each other out. That copy is revoked next, and passes on its edits.
+            moveEdits(sequence, copy, original, copy.copy == null);
         }
     }
 
     private static void moveEdits(Sequence sequence, Run from, Run to, boolean withRemovals) {
-        if (!from.pending()) {
-            moveInsertions(sequence, from, to);
-        }
         List<Stamp> stamps = new ArrayList<>();
         addPending(from.annotations, stamps);
         addPending(withRemovals ? from.removals : null, stamps);

@@ -122,9 +122,14 @@ public final class Reordering {
             offset -= blocks.get(index++).length;
         }
         blocks.get(index).length += insert.length();
-        Original name = insert.original();
-        // The name of a pending removal counts edits and positions, so that removal must have been passed on unchanged.
-        return insert.at(start(index) + offset, name != null && name.removal() >= (differs ? 0 : -count) ? name : null);
+        Original names = null;
+        for (Original name = insert.original(); name != null; name = name.beside()) {
+            // The name of a pending removal counts edits and positions, so that removal must have been passed on unchanged.
+            if (name.removal() >= (differs ? 0 : -count)) {
+                names = Original.join(names, new Original(name.removal(), name.position(), name.exchanged(), null));
+            }
+        }
+        return insert.at(start(index) + offset, names);
     }
 
     /* Adds an annotation, or without one a removal, for each block that has units of a range. */

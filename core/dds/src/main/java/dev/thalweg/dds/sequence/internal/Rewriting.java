@@ -49,7 +49,8 @@ final class Rewriting {
             int end = last.start + last.length;
             edits.add(new SequenceEdit.Insert(position,
                     insert.content() instanceof String text ? text.substring(start, end) : insert.content(),
-                    end - start, insert.properties(), name != null ? name : sequence.copies.neighbour(last)));
+                    end - start, insert.properties(), 
+                    sequence.copies.withNeighbours(name, runs.get(from), stamp.order, edits.size())));
         }
         return edits;
     }
@@ -106,7 +107,7 @@ final class Rewriting {
      */
     private static void moveBeforeTombstones(RunTree tree, Stamp stamp, Run last, @Nullable Run left) {
         Run sequenced = RunTree.nearest(last, Item.SEQUENCED, false);
-        if (sequenced == null || left != null && RunTree.compare(sequenced, left) <= 0) {
+        if (!stamp.scattered && (sequenced == null || left != null && RunTree.compare(sequenced, left) <= 0)) {
             return;
         }
         List<Run> runs = new ArrayList<>();

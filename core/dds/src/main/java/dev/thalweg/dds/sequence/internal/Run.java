@@ -39,14 +39,9 @@ public final class Run extends Item {
     Run original;
     @Nullable
     Run copy;
-    /** The removed units next to which its author has inserted it. Their copy returns to the same side. */
-    @Nullable
-    Run neighbour;
-    /** Whether it was inserted behind that neighbour, which is a single unit then. */
-    boolean follows;
-    /** For a tombstone that this client can bring back: see {@link Original#beside}. */
-    @Nullable
-    Original beside;
+    /** Its neighbours in the {@link LogicalOrder}. */
+    Run previous = this;
+    Run next = this;
     /** Its key in {@link RunTree#named}. */
     @Nullable
     Long name;
@@ -115,29 +110,6 @@ public final class Run extends Item {
         return last;
     }
 
-    /** Returns whether it belongs before a tombstone, by its {@link #neighbour}. That must be in the tree. */
-    boolean belongsBefore(Run tombstone) {
-        // A copy of the neighbour stands before it, and may have been removed again.
-        return neighbour != null
-                && (neighbour.newest() == tombstone ? !follows
-                        : RunTree.compare(neighbour, tombstone) < (follows ? 0 : 1));
-    }
-
-    /** Returns whether its {@link #neighbour} may still return. */
-    boolean hasRemovedNeighbour() {
-        return neighbour != null && neighbour.parent != null && neighbour.removals != null;
-    }
-
-    /** Returns whether an anchor {@linkplain Anchor#waits waits} for its copy. */
-    boolean isAwaited() {
-        for (Anchor anchor : anchors == null ? Anchor.NONE : anchors) {
-            if (anchor.waits) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns whether an edit has inserted, removed or annotated it. */
     boolean has(Stamp stamp) {
         Link link = stamp.edit instanceof SequenceEdit.Annotate ? annotations : removals;
@@ -185,9 +157,6 @@ public final class Run extends Item {
         rest.removedByOthers = removedByOthers;
         rest.superseded = superseded;
         rest.overtaken = overtaken;
-        rest.neighbour = neighbour;
-        rest.follows = follows;
-        rest.beside = beside;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

@@ -192,6 +192,10 @@ final class RunTree {
             previous = part;
             chainSplits++;
         }
+        for (Run last = LogicalOrder.withCopies(run); next != null; next = next.copy) {
+            LogicalOrder.link(last, next);
+            last = next;
+        }
         return rest;
     }
 

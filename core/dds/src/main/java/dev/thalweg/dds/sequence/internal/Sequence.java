@@ -26,6 +26,7 @@ public final class Sequence {
     private static final byte STAMPED = 2;
 
     final RunTree tree;
+    final LogicalOrder order = new LogicalOrder(this);
     final Window window = new Window();
     final Obliterations obliterations = new Obliterations();
     final Markers markers = new Markers();
@@ -122,7 +123,7 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
-            copies.inserted(run, insert, left, null);
+            copies.inserted(run, insert.original(), left);
         } else if (edit != null) {
             select(List.of(edit), null, stamp);
             for (int i = 0; i < selection.size(); i++) {
@@ -150,7 +151,7 @@ public final class Sequence {
     /**
      * Does the same for an edit that this client may revert like one of its own.
      *
-     * @param tracked from {@link Tracked#remote}; receives the shown runs that the edit changes
+     * @param tracked receives the shown runs that the edit changes
      */
     public void remote(SequenceEdit edit, String clientId, int reference, int sequenceNumber,
             @Nullable Tracked tracked) {
@@ -175,16 +176,16 @@ public final class Sequence {
             if (tracked != null) {
                 tracked.tag(run, run.properties);
             }
-            copies.inserted(run, insert, left, view);
+            copies.inserted(run, insert.original(), left);
+            for (int i = 0; i < stamp.size(); i++) {
+                order.sequenced(stamp.get(i));
+            }
             return;
         }
         stamp.sequenceNumber = sequenceNumber;
         select(List.of(edit), view, stamp);
         inspect(edit);
         window.add(stamp, sender, reference, sequenceNumber);
-        if (tracked != null) {
-            tracked.findGap(selection);
-        }
         for (int i = 0; i < selection.size(); i++) {
             Run run = selection.get(i);
             JsonObject before = run.properties;
@@ -289,6 +290,7 @@ public final class Sequence {
                 Run run = runs.get(next++);
                 confirmInserted(run, previous, stamp);
                 copies.acknowledged(run);
+                order.sequenced(run);
                 previous = run;
                 rest -= run.length;
             }
@@ -337,7 +339,8 @@ public final class Sequence {
      * are wrong until they are resubmitted.
      */
     public void rollback(Stamp stamp) {
-        if (pending.peekLast() == stamp) {
+        boolean newest = pending.peekLast() == stamp;
+        if (newest) {
             pending.removeLast();
         } else {
             ArrayDeque<Stamp> older = new ArrayDeque<>();
@@ -350,6 +353,9 @@ public final class Sequence {
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         revoke(stamp);
+        if (!newest && stamp.undoes) {
+            var unused = order.arrange();
+        }
     }
 
     /** Returns the edits that replace a pending one after a reconnect. Called for all of them, oldest first. */
@@ -382,6 +388,7 @@ public final class Sequence {
 
     /** Notes the minimum sequence number. The history before it is forgotten, unless pending edits refer to it. */
     public void advance(int minimum) {
+        order.check();
         Stamp oldest = pending.peekFirst();
         int garbage = window.advance(oldest == null ? minimum : Math.min(minimum, oldest.reference));
         if (garbage > Math.min(MAX_GARBAGE, tree.root.live >> 4)) {
@@ -406,6 +413,7 @@ public final class Sequence {
                     run.oldProperties = Properties.apply(run.oldProperties, annotate);
                 }
             }
+            copies.expiring(stamp);
             compaction.expire(stamp);
         }
         obliterations.removeExpired();
@@ -447,19 +455,16 @@ public final class Sequence {
         Compaction.moveAnchors(run);
         markers.remove(run);
         Units.removed(run);
+        LogicalOrder.unlink(run);
         tree.remove(run);
     }
 
-    /** Moves a pending run directly before or behind another one, or for null to the end or the start. */
-    void move(Run run, @Nullable Run other, boolean before) {
+    /** Moves a pending run directly before another one, or for null to the end. */
+    void move(Run run, @Nullable Run right) {
         int from = RunTree.shownBefore(run);
         run.insertion.scattered = true;
         tree.remove(run);
-        if (before) {
-            tree.insertBefore(other, run, run.insertion);
-        } else {
-            tree.insertAfter(other, run, run.insertion);
-        }
+        tree.insertBefore(right, run, run.insertion);
         int to = RunTree.shownBefore(run);
         if (run.shown > 0 && from != to) {
             observer.removed(from, run);
@@ -607,9 +612,6 @@ public final class Sequence {
             Run run = selection.get(i);
             if (run.anchors != null && run.live == 0) {
                 Anchor.slide(run);
-            }
-            if (run.firstRemoval() == stamp) {
-                copies.removed(run, stamp.sequenceNumber);
             }
         }
         selection.clear();

@@ -29,7 +29,7 @@ public final class Survivors {
     /** Begins in the present state of a sequence that has no pending edits. */
     public Survivors(Sequence sequence) {
         this.sequence = sequence;
-        units = Tracked.remote(sequence, new SequenceEdit.Insert(0, "", 0, JsonObject.EMPTY), false);
+        units = new Tracked(sequence, new SequenceEdit.Insert(0, "", 0, JsonObject.EMPTY));
         sequence.positions().forEach(0, sequence.length(), (run, from, to) -> units.tag(run, run.properties));
     }
 
@@ -39,8 +39,9 @@ public final class Survivors {
         int earlier = 0;
         for (Run run : units.inOrder()) {
             Run last = run.newest();
+            Original name = last.shown > 0 ? null : sequence.copies.name(last, 0, 0);
             ranges.add(new Range(earlier, run.length, last.shown > 0 ? RunTree.shownBefore(last) : -1, last != run,
-                    last.shown > 0 ? null : sequence.copies.name(last, 0, 0)));
+                    name == null ? null : sequence.copies.withNeighbours(name, last, 0, 0)));
             earlier += run.length;
         }
         return ranges;
