@@ -6,6 +6,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.protocol.Client;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +41,29 @@ final class IncomingRestores {
     boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
-            SharedObject<?, ?> object = channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object()
-                    : null;
+            SharedObject<?, ?> object = edited(channel);
             if (object != null) {
                 changed |= ChannelDriver.restores(object).reconciliation.getAsBoolean();
                 report(channel, object);
             }
         }
         return changed;
+    }
+
+    /** Does the same in strings and matrices, but drops no edit, because another client may have sent it. */
+    void followCopies() {
+        for (Channel channel : container.stores.channels()) {
+            SharedObject<?, ?> object = edited(channel);
+            if (object != null && ChannelDriver.positional(object) instanceof Survivors.Source source) {
+                source.sequences().forEach(sequence -> sequence.copies.shared = true);
+                var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+                source.sequences().forEach(sequence -> sequence.copies.shared = false);
+            }
+        }
+    }
+
+    private static @Nullable SharedObject<?, ?> edited(Channel channel) {
+        return channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object() : null;
     }
 
     /** Tells the application if an undo may have doubled content of a channel. */

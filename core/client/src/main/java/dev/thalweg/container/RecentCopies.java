@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica.Operation;
 import dev.thalweg.container.internal.Replica.Problem;
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restores;
@@ -91,9 +92,12 @@ final class RecentCopies {
                 return OUTDATED;
             }
         }
-        // A summary does not tell which edits were undos.
-        return reference < loadedAt && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null)
-                ? OUTDATED : null;
+        return missesSummarized(operation, reference) ? OUTDATED : null;
+    }
+
+    /* A summary does not tell which edits were undos. */
+    private boolean missesSummarized(Operation operation, int reference) {
+        return reference < loadedAt && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null);
     }
 
     /** Returns whether the author of an operation has seen neither a removal nor the copy that another has inserted. */
@@ -108,7 +112,9 @@ final class RecentCopies {
                 return true;
             }
         }
-        return false;
+        String path = missesSummarized(operation, reference) ? operation.path() : null;
+        Channel channel = path == null ? null : container.stores.resolve(path);
+        return channel != null && ChannelDriver.positional(channel.object()) != null;
     }
 
     /* A removal that was pending comes after all reference sequence numbers that matter. */

@@ -106,7 +106,8 @@ class UndoOrderRandomTest {
             }
             if (asRows) {
                 grid(user).insertRows(position, count);
-                grid(user).setCells(position, 0, 1, added.chars().mapToObj(Character::toString).map(JsonValue::of).toList());
+                grid(user).setCells(position, 0, 1,
+                        added.chars().mapToObj(Character::toString).map(JsonValue::of).toList());
             } else {
                 text(user).insertText(position, added);
             }

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.sequence.internal.Run;
 import org.jspecify.annotations.Nullable;
 
 /** A row or column in which a cell has been written. Other rows and columns are only counted. */
@@ -34,10 +35,19 @@ final class Line {
         return lines.isSuperseded(index);
     }
 
-    /** Returns the line that a pending undo inserts in its place, or else this one. */
-    Line pendingCopy() {
-        int position = lines.pendingCopy(index);
-        return position < 0 ? this : lines.axis.open(position);
+    /** Returns its latest copy, or else this line. */
+    Line newest() {
+        Run copy = lines.copyOf(index);
+        return copy == null ? this : ((Lines) copy.content()).open(copy.start() + lines.offset(index));
+    }
+
+    boolean isPending() {
+        return lines.isPending(index);
+    }
+
+    /** Returns whether it still existed when a crossing line had been removed. Its copies lack their common cell then. */
+    boolean outlasts(Line crossing) {
+        return lines.removedAt(index) > crossing.lines.removedAt(crossing.index);
     }
 
     /** Returns the last of its successors, or else this line. */

@@ -61,6 +61,17 @@ final class Lines extends Units {
         }
     }
 
+    /* A line that was removed earlier returns with its values, if these lines are back by then. */
+    @Override
+    protected boolean isNeeded(int start, int end) {
+        boolean[] needed = {false};
+        for (Line line : written(start, end)) {
+            axis.cells.forEach(line,
+                    (other, content) -> needed[0] |= other.lines.mayReturn(other.index) && line.outlasts(other));
+        }
+        return needed[0];
+    }
+
     @Override
     protected void replaced(int start, int length, Units others, int otherStart) {
         for (Line line : written(start, start + length)) {

@@ -87,6 +87,12 @@ final class MatrixKernel
     /* The writes of other clients to lines of which a pending undo has copied the earlier values. */
     private final List<Write> missed = new ArrayList<>(0);
 
+    /* The writes that bring these values to empty cells of the copies. No operation has them while they are unsent. */
+    private final List<Write> added = new ArrayList<>(0);
+    /* The edits that were resubmitted last. */
+    private @Nullable Stamp lastRows;
+    private @Nullable Stamp lastColumns;
+
     MatrixKernel() {
         this(Sequence.NODE_CAPACITY);
     }
@@ -171,7 +177,7 @@ final class MatrixKernel
         Cells.open(write.row, write.column).add(write);
         operation.write = write;
         write.restores = operation.restores;
-        write.copies = write.restores != null || undoes;
+        write.copies = write.restores != null || undoes || operation.fills != null;
         write.fills = operation.fills;
         write.reference = reference.getAsInt();
         writes.add(write);
@@ -207,6 +213,7 @@ final class MatrixKernel
     @Override
     public List<MatrixEvent> sequenced(MatrixOperation operation, OperationContext context, boolean own) {
         local = false;
+        added.clear();
         String clientId = context.clientId();
         int seen = context.referenceSequenceNumber();
         Axis axis = operation.axis;
@@ -265,6 +272,10 @@ final class MatrixKernel
         local = false;
         boolean changed = Reconciliation.run(rows.sequence);
         changed |= Reconciliation.run(columns.sequence);
+        added.clear();
+        lastRows = null;
+        lastColumns = null;
+        changed |= !missed.isEmpty();
         // All are added to their cells again, because these must have them in their order.
         for (Write write : writes) {
             if (changed && !write.done && !write.unsent) {
@@ -276,17 +287,57 @@ final class MatrixKernel
         return changed;
     }
 
-    /* Gives a pending copy the present value of a cell of its original, unless the user has written there. */
+    /* Gives a pending copy the present value of a cell of its original, below what the user has written there. */
     private void copy(Write original) {
-        Line row = original.row.pendingCopy();
-        Line column = original.column.pendingCopy();
-        if ((row != original.row || column != original.column) && !original.row.forgotten()
-                && !original.column.forgotten()
-                && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null && cell.newest.fills == null)) {
-            Write write = new Write(row, column, Cells.shown(Cells.get(original.row, original.column)));
-            write.fills = row != original.row ? rows : columns;
-            resend.accept(write);
+        Line row = original.row.newest();
+        Line column = original.column.newest();
+        if (!row.isPending() && !column.isPending() || original.row.forgotten() || original.column.forgotten()) {
+            return;
         }
+        Cell cell = Cells.open(row, column);
+        Write write = cell.newest;
+        while (write != null && write.older != null && write.fills == null) {
+            write = write.older;
+        }
+        if (write == null || write.fills == null) {
+            Write newer = write == null || write.unsent ? null : write;
+            write = new Write(row, column, null);
+            write.fills = row.isPending() ? rows : columns;
+            write.copies = true;
+            write.unsent = true;
+            if (newer == null) {
+                cell.add(write);
+            } else {
+                write.newer = newer;
+                newer.older = write;
+            }
+            writes.addFirst(write);
+            added.add(write);
+        }
+        write.value = Cells.shown(Cells.get(original.row, original.column));
+        write.restores = null;
+        changed(row, column, cell.shown());
+    }
+
+    /* Submits an insertion together with the values that its lines have got. Returns the last operation instead. */
+    private MatrixOperation withAdded(MatrixOperation insertion) {
+        MatrixOperation last = insertion;
+        for (Write write : added) {
+            if (write.unsent && matrix != null && !isRemoved(write.row, lastRows)
+                    && !isRemoved(write.column, lastColumns)) {
+                write.unsent = false;
+                write.afterRows = lastRows;
+                write.afterColumns = lastColumns;
+                last.ready = true;
+                matrix.driver().resubmit(last);
+                last = matrix.writing(0, 0, write.value);
+                last.write = write;
+                last.fills = write.fills;
+                last.reverts = true;
+                var unused = resubmit(last);
+            }
+        }
+        return last;
     }
 
     private void move(Write write, Line row, Line column) {
@@ -297,7 +348,7 @@ final class MatrixKernel
         Line crossing = write.fills == rows ? column : row;
         // What takes the place of a copy has its own values, except in lines that only this client knows.
         write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
-                && !crossing.lines.isPending(crossing.index);
+                && !crossing.isPending();
         write.row = row;
         write.column = column;
         write.newer = null;
@@ -331,7 +382,7 @@ final class MatrixKernel
             record(operation, row, column);
             if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {
                 missed.clear();
-            } else if (row.pendingCopy() != row || column.pendingCopy() != column) {
+            } else if (row.newest().isPending() || column.newest().isPending()) {
                 missed.add(new Write(row, column, null));
             }
             if (earlier != null) {
@@ -470,15 +521,20 @@ final class MatrixKernel
 
     @Override
     public @Nullable MatrixOperation resubmit(MatrixOperation operation) {
-        if (operation.deferred) {
+        if (operation.deferred || operation.ready) {
+            operation.ready = false;
             return operation;
         }
         Write write = operation.write;
         if (write == null) {
             Sequence sequence = Objects.requireNonNull(operation.axis).sequence;
             operation.edits = new ArrayList<>();
-            operation.stamps.forEach(stamp -> addFromLeft(sequence.resubmit(stamp, reference.getAsInt()), operation));
-            return operation;
+            for (Stamp stamp : operation.stamps) {
+                addFromLeft(sequence.resubmit(stamp, reference.getAsInt()), operation);
+                lastRows = operation.axis == rows ? stamp : lastRows;
+                lastColumns = operation.axis == rows ? lastColumns : stamp;
+            }
+            return withAdded(operation);
         }
         if (write.done) {
             return null;
@@ -500,6 +556,7 @@ final class MatrixKernel
         }
         write.deleted &= write.row.isSuperseded() || write.column.isSuperseded();
         write.reference = reference.getAsInt();
+        operation.value = write.value;
         operation.row = row;
         operation.column = column;
         operation.firstWriterWins |= firstWriterWins();

@@ -30,6 +30,8 @@ public final class MatrixOperation implements ChannelOperation {
     Write write;
     /** Whether an empty group is sent for now; see {@link SharedMatrix#send}. */
     boolean deferred;
+    /** Whether it has been rewritten for the resubmission that follows. */
+    boolean ready;
     boolean reverts;
     /** For a write that reverts, the value that it brings back. */
     @Nullable

@@ -7,7 +7,9 @@ import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +104,14 @@ public final class Revertible {
         original.replacement = copy;
         Axis axis = copy.lines.axis;
         List<Write> writes = new ArrayList<>();
-        axis.cells.forEach(original, (other, content) -> {
+        Map<Line, Object> contents = new LinkedHashMap<>();
+        axis.cells.forEach(original, contents::put);
+        for (Line other : new ArrayList<>(contents.keySet())) {
+            if (other.outlasts(original)) {
+                contents.putIfAbsent(other.newest(), contents.get(other));
+            }
+        }
+        contents.forEach((other, content) -> {
             JsonValue value = Cells.shown(content);
             if (value != null) {
                 Write write = axis.rows ? new Write(copy, other, value) : new Write(other, copy, value);

@@ -102,12 +102,14 @@ final class Compaction {
     }
 
     private static boolean obsolete(Run run) {
-        return run.original == null && run.copy == null && expired(run) && (run.name == null || !LogicalOrder.isNeeded(run));
+        return run.original == null && run.copy == null && expired(run)
+                && (run.name == null || !LogicalOrder.isNeeded(run));
     }
 
     private static boolean expired(Run run) {
         Stamp removal = run.firstRemoval();
-        return removal != null && removal.expired && run.insertion.expired && Tracked.current(run.tags) == null;
+        return removal != null && removal.expired && run.insertion.expired && Tracked.current(run.tags) == null
+                && !Units.isNeeded(run);
     }
 
     /** Moves the anchors of a run that is about to leave the tree to its neighbours. */

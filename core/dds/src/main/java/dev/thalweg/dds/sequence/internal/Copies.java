@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Copies {
     /** Whether the edits of another client that are applied next belong to a restore. */
     public boolean restoring;
+    /** Whether another client may have sent the pending edits, so that a {@link Reconciliation} must drop none. */
+    public boolean shared;
+
     /** Whether a chain has changed since the last {@link Reconciliation}. */
     boolean changed;
     private final Sequence sequence;
@@ -33,7 +36,8 @@ public final class Copies {
     void expiring(Stamp stamp) {
         for (int i = 0; i < stamp.size(); i++) {
             Run run = stamp.get(i);
-            if (run.firstRemoval() == stamp && (run.original != null || LogicalOrder.isNeeded(run))) {
+            if (run.firstRemoval() == stamp &&
+                    (run.original != null || LogicalOrder.isNeeded(run) || Units.isNeeded(run))) {
                 register(run, key(run, stamp));
             }
         }
@@ -108,7 +112,8 @@ public final class Copies {
             // The negative numbers of pending removals count as the highest.
             if (next != null && next.removal() + Integer.MIN_VALUE > latest + Integer.MIN_VALUE) {
                 latest = next.removal();
-                all = Original.join(all, new Original(latest, next.position() + each.length - 1, Original.BEHIND, null));
+                all = Original.join(all,
+                        new Original(latest, next.position() + each.length - 1, Original.BEHIND, null));
             }
         }
         return all;
@@ -128,7 +133,7 @@ public final class Copies {
         if (name != null && name.isCopy()) {
             link(run.insertion, name);
         }
-        changed |= !sequence.pending.isEmpty() && 
+        changed |= !sequence.pending.isEmpty() &&
                 (name != null || !run.pending() && (run.previous.live == 0 || run.next.live == 0));
     }
 

@@ -141,15 +141,15 @@ final class LogicalOrder {
                 while (first.previous == first.original) {
                     first = first.previous;
                 }
-                move(first, run.insertion, expected);
+                move(first, null, expected);
                 return;
             }
             found = before;
         }
     }
 
-    /* Moves a run with its copies, and with the runs behind it whose authors had seen an insertion. */
-    private void move(Run first, Stamp insertion, Run left) {
+    /* Moves a run with its copies, and with the runs behind it that have seen an insertion, or for null are pending. */
+    private void move(Run first, @Nullable Stamp insertion, Run left) {
         Run last = withCopies(left);
         Run run = first;
         do {
@@ -158,7 +158,8 @@ final class LogicalOrder {
             last = run;
             run = next;
         } while (run != left && run != first && (run == last.copy
-                || run.live == 0 && run.original == null && hasSeen(run.insertion, insertion)));
+                || run.live == 0 && run.original == null
+                        && (insertion == null ? run.pending() : hasSeen(run.insertion, insertion))));
     }
 
     private boolean hasSeen(Stamp later, Stamp earlier) {
@@ -187,7 +188,7 @@ final class LogicalOrder {
         return moved;
     }
 
-    private boolean arrange( Run run, @Nullable Run right) {
+    private boolean arrange(Run run, @Nullable Run right) {
         Run found = RunTree.adjacent(run, true);
         while (found != null && isTombstone(found)) {
             found = RunTree.adjacent(found, true);

@@ -18,7 +18,7 @@ public final class Reconciliation {
         if (!sequence.copies.changed) {
             return false;
         }
-        sequence.copies.changed = false;
+        sequence.copies.changed = sequence.copies.shared;
         boolean changed = sequence.order.arrange();
         for (int i = 0; i < sequence.window.size(); i++) {
             Stamp stamp = sequence.window.get(i);
@@ -40,7 +40,7 @@ public final class Reconciliation {
                 }
             }
         }
-        while (!due.isEmpty()) {
+        while (!due.isEmpty() && !sequence.copies.shared) {
             // From the right, each copy is next to its original, and can be replaced without an event.
             due.sort((one, other) -> RunTree.compare(other, one));
             List<Run> later = new ArrayList<>();
@@ -131,7 +131,8 @@ public final class Reconciliation {
         }
         for (Tracked.Tag tag = Tracked.current(from.tags); tag != null; tag = tag.next()) {
             Stamp edit = tag.set().stamp;
-            if (tag.set().tagOf(to) == null && (from.pending() || edit != null && edit.pending())) {
+            if (tag.set().tagOf(to) == null
+                    && (from.pending() || edit != null && (edit.pending() || !tag.set().isRemoval()))) {
                 to.tags = new Tracked.Tag(tag.set(), tag.before(), tag.after(), to.tags);
                 tag.set().add(to);
             }

@@ -49,7 +49,7 @@ final class Rewriting {
             int end = last.start + last.length;
             edits.add(new SequenceEdit.Insert(position,
                     insert.content() instanceof String text ? text.substring(start, end) : insert.content(),
-                    end - start, insert.properties(), 
+                    end - start, insert.properties(),
                     sequence.copies.withNeighbours(name, runs.get(from), stamp.order, edits.size())));
         }
         return edits;

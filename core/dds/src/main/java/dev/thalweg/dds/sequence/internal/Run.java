@@ -1,6 +1,5 @@
 package dev.thalweg.dds.sequence.internal;
 
-import dev.thalweg.dds.internal.Original;
 import dev.thalweg.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

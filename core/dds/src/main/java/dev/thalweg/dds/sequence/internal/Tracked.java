@@ -36,7 +36,7 @@ public final class Tracked extends RunSet {
         withdrawals = sequence.withdrawals;
     }
 
-    private boolean isRemoval() {
+    boolean isRemoval() {
         return edit instanceof SequenceEdit.Remove || edit instanceof SequenceEdit.Obliterate;
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.sequence.internal;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public abstract class Units {
 
     /** Called when units have left the sequence for good. */
     protected abstract void forgotten(int start, int end);
+
+    /** Returns whether removed units must not be forgotten yet. */
+    protected abstract boolean isNeeded(int start, int end);
 
     /** Returns the content that replaces removed units when their removal is reverted. */
     protected abstract Units copy(int start, int end);
@@ -44,12 +48,32 @@ public abstract class Units {
         return run != null && run.pending();
     }
 
-    /** Returns the shown position of the pending copy of a unit, or -1 if it has none. */
-    public final int pendingCopy(int index) {
+    /** Returns the run with the latest copy of a unit, or null if it has none. */
+    public final @Nullable Run copyOf(int index) {
         Run run = run(index);
-        Run copy = run == null ? null : run.newest();
-        return run == null || copy == null || copy == run || copy.shown == 0 || !copy.pending() ? -1
-                : RunTree.shownBefore(copy) + index - run.start;
+        return run == null || run.copy == null ? null : run.newest();
+    }
+
+    /** Returns the index of a unit in its run. */
+    public final int offset(int index) {
+        return index - Objects.requireNonNull(run(index)).start;
+    }
+
+    /** Returns the sequence number of the removal of a unit, or the highest integer if none has been sequenced. */
+    public final int removedAt(int index) {
+        Run run = run(index);
+        return run == null ? 0 : run.removedAt();
+    }
+
+    /** Returns whether an undo of this client can bring back a unit. */
+    public final boolean mayReturn(int index) {
+        Run run = run(index);
+        return run != null && run.shown == 0 && !run.removedByOthers && Tracked.current(run.tags) != null;
+    }
+
+    /** Returns whether a tombstone has data that an undo in another sequence needs. */
+    static boolean isNeeded(Run run) {
+        return run.content instanceof Units units && units.isNeeded(run.start, run.start + run.length);
     }
 
     /** Notes a new run, or the second part of one. */
