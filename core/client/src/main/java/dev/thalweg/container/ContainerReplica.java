@@ -69,6 +69,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         garbage = new Garbage(container, tree, base.sequenceNumber());
         observers.add(garbage);
         container.inbound.interceptor = this;
+        container.writer.ofService = true;
         container.subscribe(event -> note(checks.problemOf(event)));
         container.begin(surroundings, base, SummaryBase.protocol(source.summary()).minimumSequenceNumber(), List.of(),
                 null);

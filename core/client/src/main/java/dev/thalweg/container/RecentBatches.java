@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,20 +17,32 @@ import org.jspecify.annotations.Nullable;
  * The ids of the batches in the collaboration window, to detect duplicates. A resubmitted batch contains its id. The id
  * of other batches is {@code clientId_[csn]}, with the client sequence number of the first message; it is computed only
  * while the window contains a resubmitted batch.
+ *
+ * <p>The last batch of each recent origin outlasts the window, and the service keeps these in its summaries. A client that
+ * has missed deleted messages learns from them which of its batches have arrived.
  */
 final class RecentBatches {
     /** Precedes the number of the repetition in an id. */
     static final String REPETITION = "+again";
 
+    private static final int MAX_ORIGINS = 100;
+    private static final String NEVER_SENT = "_[-1]";
+
     private record Batch(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
         String id() {
             return explicitId == null ? RecentBatches.id(clientId, csn) : explicitId;
+        }
+
+        String origin() {
+            return explicitId == null ? clientId : RecentBatches.origin(explicitId);
         }
     }
 
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     /* The sequence numbers of all batches by id, but empty while there is no explicit id and thus no duplicate. */
     private final Map<String, Integer> byId = new HashMap<>();
+    /* By origin, oldest first. */
+    private final Map<String, Batch> last = new LinkedHashMap<>();
     /* The number of batches with an explicit id. */
     private int explicit;
 
@@ -93,8 +106,21 @@ final class RecentBatches {
         return false;
     }
 
+    /** Returns whether a batch, or a later one of its origin, is known to have been sequenced. */
+    boolean has(@Nullable String id) {
+        Batch batch = id == null ? null : last.get(origin(id));
+        return batch != null && StoredBatch.distance(id, batch.id()) >= 0;
+    }
+
+    private static String origin(String id) {
+        return id.substring(0, Math.max(0, id.lastIndexOf('_')));
+    }
+
     /** Removes the batches that all clients have processed. */
     void minimum(int minimumSequenceNumber) {
+        while (last.size() > MAX_ORIGINS && last.values().iterator().next().sequenceNumber() < minimumSequenceNumber) {
+            last.remove(last.keySet().iterator().next());
+        }
         while (!batches.isEmpty() && batches.getFirst().sequenceNumber() < minimumSequenceNumber) {
             Batch old = batches.removeFirst();
             if (old.explicitId() != null && --explicit == 0) {
@@ -105,14 +131,22 @@ final class RecentBatches {
         }
     }
 
-    /** Returns the batches in the summary format, or null if there are none. */
+    /**
+     * Returns the batches in the summary format, or null if there are none.
+     *
+     * @param withOrigins whether the last batches of origins before the window are included
+     */
     @Nullable
-    String write() {
-        if (batches.isEmpty()) {
+    String write(boolean withOrigins) {
+        List<Batch> all = new ArrayList<>(last.values());
+        all.removeIf(batch -> !withOrigins
+                || !batches.isEmpty() && batch.sequenceNumber() >= batches.getFirst().sequenceNumber());
+        all.addAll(batches);
+        if (all.isEmpty()) {
             return null;
         }
-        List<JsonValue> pairs = new ArrayList<>(batches.size());
-        for (Batch batch : batches) {
+        List<JsonValue> pairs = new ArrayList<>(all.size());
+        for (Batch batch : all) {
             pairs.add(JsonArray.of(JsonValue.of(batch.sequenceNumber()), JsonValue.of(batch.id())));
         }
         return new JsonArray(pairs).toJson();
@@ -125,6 +159,14 @@ final class RecentBatches {
                 byId.put(earlier.id(), earlier.sequenceNumber());
             }
         }
+        // Without a store, each batch that was made offline has an origin of its own. The next one stands for it.
+        Batch previous = batches.peekLast();
+        if (previous != null && previous.explicitId() != null && previous.id().endsWith(NEVER_SENT)
+                && !batch.clientId().isEmpty() && batch.clientId().equals(previous.clientId())) {
+            last.remove(previous.origin());
+        }
+        last.remove(batch.origin());
+        last.put(batch.origin(), batch);
         batches.add(batch);
         Integer before = explicit == 0 ? null : byId.put(batch.id(), batch.sequenceNumber());
         return before == null ? -1 : before;

@@ -14,9 +14,11 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class Replacing implements PendingOp.Owner {
     private static final int UNAUTHORIZED = 401;
     private static final String DELETED = "the document was deleted, and another one has its id";
+    private static final String MAY_BE_STORED = "the service may have stored it before";
     private static final String MISSING = "its part of the document no longer exists";
 
     private final Container previous;
@@ -101,6 +104,9 @@ final class Replacing implements PendingOp.Owner {
     }
 
     private void on(Container container, ContainerEvent event) {
+        if (event instanceof ContainerEvent.Sequenced sequenced && !sequenced.local() && isOvertaken(container)) {
+            container.inbound.afterMessage(container::dispose);
+        }
         if (!(event instanceof ContainerEvent.Closed closed)) {
             // The change of the state precedes the event with the reason, which decides what happens to the edits.
             if (!container.disposed()) {
@@ -190,7 +196,12 @@ final class Replacing implements PendingOp.Owner {
 
     private void send(Container container, List<PendingBatch> batches) {
         Map<Channel, Boolean> unchanged = new HashMap<>();
+        Set<PendingBatch> arrived = arrived(container, batches);
         for (PendingBatch batch : batches) {
+            if (arrived.contains(batch)) {
+                batch.remaining().forEach(edit -> skip(container, edit, unchanged));
+                continue;
+            }
             boolean sent = batch.clientId() != null || batch.inherited;
             List<PendingOp> edits = new ArrayList<>();
             batch.remaining().forEach(edit -> edits.addAll(rebase(container, edit, unchanged)));
@@ -205,7 +216,9 @@ final class Replacing implements PendingOp.Owner {
                 }
             });
             if (!operations.isEmpty()) {
-                container.submissions.pending.add(new PendingBatch(operations, null));
+                // Copies of a store recognize the batch by its id.
+                container.submissions.pending
+                        .add(new PendingBatch(operations, previous.store == null ? null : batch.batchId));
             }
         }
         unchanged.forEach((channel, applied) -> expected.put(channel,
@@ -214,6 +227,45 @@ final class Replacing implements PendingOp.Owner {
         if (container.dirty()) {
             container.inbound.resubmit();
         }
+    }
+
+    /* Returns the batches that the document has. A connection's batches arrive in their order. */
+    private Set<PendingBatch> arrived(Container container, List<PendingBatch> batches) {
+        Set<PendingBatch> arrived = new HashSet<>();
+        String sender = null;
+        for (int i = batches.size() - 1; i >= 0; i--) {
+            PendingBatch batch = batches.get(i);
+            if (container.parts.recent.has(batch.resubmissionId(""))
+                    || sender != null && sender.equals(batch.clientId())) {
+                arrived.add(batch);
+                sender = previous.store == null ? batch.clientId() : null;
+            }
+        }
+        return arrived;
+    }
+
+    /* Only a write is certain to be done. An earlier replacement may have left out any other edit of the batch. */
+    private void skip(Container container, PendingOp operation, Map<Channel, Boolean> unchanged) {
+        if (operation instanceof PendingOp.Edit edit) {
+            if (ChannelDriver.positional(edit.owner().object()) != null) {
+                unchanged.put(edit.owner(), false);
+            } else if (edit.operation().repeatable(true) && container.stores.resolve(edit.owner().path()) != null) {
+                return;
+            }
+        }
+        if (!operation.automatic() && !(operation.owner() instanceof DataStores)) {
+            refuse(operation, MAY_BE_STORED);
+        }
+    }
+
+    /* Returns whether a copy of the store has sent a pending batch meanwhile. */
+    private static boolean isOvertaken(Container container) {
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            if (container.parts.recent.has(batch.batchId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /*
@@ -287,7 +339,7 @@ final class Replacing implements PendingOp.Owner {
         }
         // A restore that this client has missed may have reverted the same edit as an undo.
         if (!operation.repeatable(sent || edit.undoes() > 0)) {
-            return "the service may have stored it before";
+            return MAY_BE_STORED;
         }
         if (restored && !operation.repeatableAfterRestore(container.sequenceNumber())) {
             return "it depends on edits that the service has lost";

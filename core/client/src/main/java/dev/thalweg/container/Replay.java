@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the container of a {@link StoredCopy}, without the service. */
 final class Replay {
+    private static final String LEFT_OUT = "a copy of this store has not sent it";
+
     private final ContainerServices services;
     private final String documentId;
     private final ContainerSchema schema;
@@ -82,6 +84,7 @@ final class Replay {
     }
 
     private void rebase() {
+        current.container.restores.followCopies();
         copy.replaceBatches(current.rebase(copy.end(), copy.end()));
         copy.addUnsent(current.copy.unsent);
         current.copy.replaceUnsent(List.of());
@@ -147,6 +150,10 @@ final class Replay {
             first++;
         }
         int after = skip(all, first, stopped.conflicting);
+        // The other client has left out the earlier batches of the same origin, because they were rejected.
+        while (first > 0 && StoredBatch.distance(all.get(first - 1).id, stopped.conflicting.batchId()) > 0) {
+            all.get(--first).operations.forEach(operation -> stopped.copy.addUnsent(operation, LEFT_OUT));
+        }
         int end = stopped.conflictAt;
         // A client sends all its batches at once. Taking them together saves loading the document for each.
         for (int next = end + 1; next <= limit && Objects.equals(sender(next), sender(end)); next++) {

@@ -23,6 +23,9 @@ final class SummaryWriter {
     @Nullable
     SummaryBase loaded;
 
+    /** Whether the container is the service's replica. */
+    boolean ofService;
+
     private final DataStores stores;
     private final DocumentParts parts;
     private final Map<String, Integer> unsupportedChanges = new LinkedHashMap<>();
@@ -119,7 +122,7 @@ final class SummaryWriter {
         SummaryBuilder root = new SummaryBuilder().put(DocumentFormat.CHANNELS, channels.build())
                 .text(DocumentFormat.METADATA, parts.metadata.next(last).toJson())
                 .text(DocumentFormat.ALIASES, stores.writeAliases());
-        put(root, DocumentFormat.RECENT_BATCHES, parts.recent.write());
+        put(root, DocumentFormat.RECENT_BATCHES, parts.recent.write(ofService));
         put(root, DocumentFormat.CHUNKS, parts.chunks.write());
         IdCompressor ids = parts.ids;
         boolean allocated = ids != null && ids.changedAt() > base.sequenceNumber();
