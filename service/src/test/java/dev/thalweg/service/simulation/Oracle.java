@@ -76,8 +76,6 @@ final class Oracle {
         int lastPoint = -1;
         /** When it was created or removed, in milliseconds. */
         long shownAt;
-        /** Whether an undo, a redo or a restore has brought it back. */
-        boolean copied;
         /** The last sequence number that the page or restore had which last inserted it. */
         int insertedAfter;
         /** The last restore that may have replaced it with a copy because the log was deleted, or 0. */
@@ -221,7 +219,6 @@ final class Oracle {
             Item item = items.get(name);
             if (item != null) {
                 boolean added = change.adds.contains(name);
-                item.copied |= change.reverts && added;
                 item.insertedAfter = added ? change.container.sequenceNumber() : item.insertedAfter;
                 if (item.owner == change.tab.user && !change.after.has(name)) {
                     item.droppedIn.add(change.tab);
@@ -286,24 +283,21 @@ final class Oracle {
                 stored.checkDouble(name);
             }
         }
-        if (stored.resent) {
-            intended.addAll(changed);
-        }
         requireSame(before, after, intended, AS_INTENDED, "what an edit of " + author.user() + " has not touched");
         after.entries.forEach(this::checkPlace);
-        order.see(after, touched, (one, other) -> excuse(Excuse.MISPLACED,
+        order.see(after, touched, (one, other) -> excuse(Excuse.REPLACED,
                 missedCopy(one, other) || missedCopy(other, one), NOTHING_STRAYS,
                 () -> one + " was after " + other + ", and is before it now"));
         suggestions.sequenced(before, after, author);
         return author.user() + (restore == null ? "" : " (restore)") + " adds " + come + ", removes " + gone;
     }
 
-    /* Returns whether one item was inserted by a user who had not yet received the present copy of another. */
+    /* Returns whether one item was inserted by a user who had not yet received a copy without a name of another. */
     private boolean missedCopy(String inserted, String copy) {
         Item item = items.get(inserted);
         Item other = items.get(copy);
         return item != null && other != null
-                && item.insertedAfter < Math.max(other.copied ? other.arrivedAt : 0, other.replacedAt);
+                && item.insertedAfter < other.replacedAt;
     }
 
     /** The checks of the items that one operation adds and removes. */
@@ -313,7 +307,6 @@ final class Oracle {
         final List<Change> changes;
         final View before;
         final View after;
-        boolean resent;
 
         Stored(int number, Author author, List<Change> changes, View before, View after) {
             this.number = number;
@@ -364,9 +357,6 @@ final class Oracle {
             } else if (any((change, name) -> change.moves.contains(name) && !after.has(name), lineage)) {
                 item.lostBy = any((change, name) -> change.moves.contains(name), List.of(item.name)) ? author.user()
                         : null;
-            } else if (hasMissed(item.arrivedAt) && item.copied
-                    && any((change, name) -> change.before.has(name) && !change.after.has(name), lineage)) {
-                excuse(Excuse.EDITED_AGAIN, true, NOTHING_VANISHES, message);
             } else {
                 // An undo puts a card back to its place, which may have been removed since.
                 require(any((change, name) -> change.reverts && change.touched.contains(name) && View.isCard(name)
@@ -387,17 +377,12 @@ final class Oracle {
                             after.lineage(entry))
                     && !any((change, place) -> change.reverts && change.writes.contains(place),
                             List.of(entry.place()))) {
-                resent = true;
-                excuse(View.isKey(entry.place()) ? Excuse.WRITTEN_AGAIN : Excuse.EDITED_AGAIN,
-                        hasMissed(item.arrivedAt)
-                                && any((change, name) -> change.touched.contains(name), after.lineage(entry)),
-                        NOTHING_DOUBLES, () -> "an edit of " + author.user() + " has brought back " + entry);
+                report(new Violation(NOTHING_DOUBLES, "an edit of " + author.user() + " has brought back " + entry));
             }
             if (author.restore() == null && item.lastPoint >= 0 && entry.part().equals(Board.MATRIX)) {
                 checkCells(item);
             }
             item.insertedAfter = author.restore() == null ? item.insertedAfter : author.restore().seen;
-            item.copied |= item.arrived;
             item.arrived = true;
             item.arrivedAt = number;
             item.sender = author.tab();
@@ -406,19 +391,9 @@ final class Oracle {
 
         void checkDouble(String name) {
             Item item = items.get(name);
-            Supplier<String> message = () -> "the document has twice " + name;
-            if (name.charAt(0) == View.INCREMENT && !after.has(name) && hasMissed(Integer.MAX_VALUE)) {
-                excuse(Excuse.UNDONE_ALONE, item != null && !item.arrived, NOTHING_DOUBLES, message);
-            } else {
-                excuse(Excuse.DOUBLE, item != null && (item.replacedAt > 0 || item.lastPoint >= 0
-                        && kept.mayLack(item.lastPoint)), NOTHING_DOUBLES, message);
-            }
-        }
-
-        /* Returns whether the author's page has stopped before a message, and cannot catch up for lack of history. */
-        private boolean hasMissed(int message) {
-            return author.tab() != null && author.tab().isOutdated()
-                    && author.tab().container.sequenceNumber() < message;
+            excuse(Excuse.DOUBLE,
+                    item != null && (item.replacedAt > 0 || item.lastPoint >= 0 && kept.mayLack(item.lastPoint)),
+                    NOTHING_DOUBLES, () -> "the document has twice " + name);
         }
 
         private void checkCells(Item line) {
@@ -474,7 +449,7 @@ final class Oracle {
             if (!entry.place().equals(View.BETWEEN) || !block.places.contains(entry.parent())) {
                 report(new Violation(NOTHING_STRAYS, message.get()));
             } else if (latest().has(block.name) && order.swapped.add(entry.name())) {
-                excuse(Excuse.MISPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
+                excuse(Excuse.REPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
             }
         }
     }
