@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of an application with all features together. {@code ./dev simulate} plays other seeds. */
 class SimulationTest {
@@ -94,6 +95,18 @@ class SimulationTest {
     void passesTheScriptOfAnEarlierFault(String fault, String script) {
         Simulation.Run run = Simulation.play(Step.parse(script));
         assertThat(run.violation()).as("%s: %s", fault, run).isNull();
+    }
+
+    /** The oracle alone would accept that the card or its title returns to its author instead. */
+    @ParameterizedTest
+    @ValueSource(strings = {"set_field 2 1 0", "remove_card 2 1 0", "move_card 2 1 0", "remove_card 2 1 1500",
+            "move_card 2 1 1500"})
+    void appliesAPendingUndoToARestoredColumn(String edit) {
+        Simulation.Run run = Simulation.play(Step.parse("set_key 2 1 1500; " + edit
+                + "; go_offline 2 0 10; undo 2 0 10; remove_column 1 1001 1500; restore 1 4 1500"));
+
+        assertThat(run.violation()).isNull();
+        assertThat(run.toString()).contains("(restore) adds [k002").doesNotContainPattern("gets back \\[\\w");
     }
 
     @Test

@@ -105,8 +105,24 @@ final class Counterparts {
             Node node = step.kind == Step.SET && step.node != null && step.node.value() != null ? null
                     : counterpart(step.node);
             Place target = place(step.target);
+            Node placed = node == null ? step.node : node;
+            if (target != null && step.node != null && step.node.exists() && step.node.place == step.target
+                    && (step.node.placed() || node != null && step.kind == Step.PLACE)) {
+                // It undoes a pending edit, which has taken the counterpart from its place instead.
+                placed = target instanceof Slot ? target.node : placed;
+                target = target instanceof Cell && node != null && node.place instanceof Cell cell ? cell : target;
+            } else if (step.kind == Step.PLACE && target instanceof Cell old
+                    && counterpart(old.owner) instanceof Node array) {
+                // It undoes a sequenced edit, whose empty cell the counterpart of the array lacks.
+                Cell cell = new Cell(array);
+                Name name = commit.revision.fresh();
+                name.created = cell;
+                change.cells.add(new Change.NewCell(cell, anchor(old, array), name));
+                cells.put(old, cell);
+                target = cell;
+            }
             if (node != null || target != step.target) {
-                Step moved = new Step(step.kind, node == null ? step.node : node, target, step.name);
+                Step moved = new Step(step.kind, placed, target, step.name);
                 moved.id = step.id;
                 moved.removedAs = step.removedAs;
                 change.steps.set(i, moved);
