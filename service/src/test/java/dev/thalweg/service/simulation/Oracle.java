@@ -11,6 +11,7 @@ import static dev.thalweg.service.simulation.Invariant.UNDO_IS_WHOLE;
 import dev.thalweg.dds.Handle;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -410,17 +411,20 @@ final class Oracle {
         }
 
         void useUp(List<View.Entry> gone, List<View.Entry> come) {
+            // What other pages have left in the store may be sent later, so the page's own changes come first.
+            List<Change> ordered = changes.stream().sorted(Comparator.comparing(each -> each.tab != author.tab()))
+                    .toList();
             // A move to a deleted place may be what has removed an item, and then its removal is still to come.
             // The same holds for the removal of its card.
             Map<String, Change> removals = new HashMap<>();
-            gone.forEach(entry -> changes.stream().filter(change -> before.lineage(entry).stream()
+            gone.forEach(entry -> ordered.stream().filter(change -> before.lineage(entry).stream()
                     .anyMatch(name -> !after.has(name) && change.removes.contains(name))).findFirst()
                     .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
                     .ifPresent(change -> removals.put(entry.name(), change)));
             removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.
             Map<String, Change> causes = new HashMap<>();
-            come.forEach(entry -> changes.stream().filter(change -> after.lineage(entry).stream()
+            come.forEach(entry -> ordered.stream().filter(change -> after.lineage(entry).stream()
                     .anyMatch(name -> !before.has(name) && change.adds.contains(name))).findFirst()
                     .ifPresent(change -> causes.put(entry.name(), change)));
             causes.forEach((name, change) -> change.adds.remove(name));

@@ -107,7 +107,9 @@ public final class Restorer {
         container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
                 limit.cancel();
-                fail(closed.failure());
+                // An erasure can delete the messages that this client needs, and yet keep the point.
+                fail(closed.failure().code() != 410 ? closed.failure()
+                        : Failure.temporary(503, "The history was shortened during the restore; repeat it"));
             } else if (event instanceof ContainerEvent.Sequenced sequenced && sequenced.local()
                     && sequenced.message().type() == MessageType.OP) {
                 sequenceNumber = sequenced.message().sequenceNumber();
