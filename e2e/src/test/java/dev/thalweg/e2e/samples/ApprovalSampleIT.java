@@ -109,8 +109,10 @@ class ApprovalSampleIT {
         assertThat(headers(responses, "/thalweg-app.js")).containsEntry("content-encoding", "br")
                 .containsEntry("cache-control", "max-age=31536000, public, immutable");
         assertThat(ada.locator("link[rel=modulepreload][href$='/forms/controls.js']")).hasCount(1);
+        // The history requests further tokens after the document has been loaded.
         assertThat(ada.evaluate("""
                 () => performance.getEntriesByType("resource")
+                    .filter((_, index, all) => index < all.findIndex(({ name }) => name.includes("/commits?")))
                     .filter(({ name }) => /thalweg.(service|token|full)/.test(name)).map((entry) => entry.initiatorType)
                 """)).as("the page uses the responses that its links have requested")
                 .isEqualTo(List.of("link", "link"));
