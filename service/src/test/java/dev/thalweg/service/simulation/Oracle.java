@@ -79,7 +79,7 @@ final class Oracle {
         long shownAt;
         /** The last sequence number that the page or restore had which last inserted it. */
         int insertedAfter;
-        /** The last restore that may have replaced it with a copy because the log was deleted, or 0. */
+        /** The last restore, or undo of it, that may have replaced it because the log was deleted, or 0. */
         int replacedAt;
         boolean collectable;
         /** The text of a card. */
@@ -250,6 +250,9 @@ final class Oracle {
         for (Change change : changes) {
             intended.addAll(change.touched);
             change.retyped().stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.retypedAt = number);
+        }
+        if (changes.stream().anyMatch(change -> change.revertsRestore)) {
+            items.values().stream().filter(item -> item.replacedAt > 0).forEach(item -> item.replacedAt = number);
         }
         if (restore != null) {
             if (kept.mayLack(restore.point)) {

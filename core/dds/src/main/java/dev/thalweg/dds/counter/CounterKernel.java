@@ -1,5 +1,6 @@
 package dev.thalweg.dds.counter;
 
+import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
@@ -66,7 +67,7 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
         Increment increment = increment(operation);
         pending.add(increment);
         if (undos != null) {
-            undos.local(increment);
+            undos.local(increment, pending.all());
         }
         pendingAmount += increment.amount();
         return incremented(increment.amount(), true);
@@ -123,12 +124,29 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     }
 
     @Override
+    public Withdrawal<CounterOperation, CounterEvent> withdrawal() {
+        return new Withdrawal<>(this) {
+            @Override
+            protected void discard(CounterOperation operation) {
+                withdrawn(operation);
+            }
+        };
+    }
+
+    private void withdrawn(CounterOperation operation) {
+        if (undos != null) {
+            undos.withdrawn(operation);
+        }
+    }
+
+    @Override
     public boolean isIndependent(CounterOperation operation) {
         return true;
     }
 
     @Override
     public List<CounterEvent> dropOldest(CounterOperation operation) {
+        withdrawn(operation);
         Increment increment = increment(operation);
         pending.acknowledge(increment);
         removePending(increment);

@@ -16,7 +16,10 @@ final class PendingUndos {
         final int undoes;
         final int count;
         final @Nullable Undoable reverted;
-        /* Whether another client has undone the same restore. */
+        /* If it comes from a store: the pending increment that it reverts. */
+        @Nullable
+        Increment stored;
+        /* Whether another client has undone the same restore, or that increment was withdrawn. */
         boolean repeated;
 
         Undo(Increment increment, Restores restores) {
@@ -40,10 +43,25 @@ final class PendingUndos {
     }
 
     /** Called for each local increment, and again if a withdrawal puts it back. */
-    void local(Increment increment) {
+    void local(Increment increment, Iterable<Increment> pending) {
         if (restores.undoes > 0) {
-            undos.add(new Undo(increment, restores));
+            Undo undo = new Undo(increment, restores);
+            List<@Nullable Increment> reverted = new ArrayList<>();
+            if (undo.reverted == null && undo.undoes == Integer.MAX_VALUE) {
+                undos.forEach(other -> reverted.add(other.stored));
+                for (Increment each : pending) {
+                    if (each.amount() == -increment.amount() && !reverted.removeIf(other -> other == each)) {
+                        undo.stored = each;
+                    }
+                }
+            }
+            undos.add(undo);
         }
+    }
+
+    /** Called for a rejected increment. Only the undo stack knows the undos that do not come from a store. */
+    void withdrawn(CounterOperation increment) {
+        undos.forEach(undo -> undo.repeated |= undo.stored == increment);
     }
 
     /** Called for an increment of another client that undoes the edit with a sequence number. */

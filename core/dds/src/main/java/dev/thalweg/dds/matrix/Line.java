@@ -42,7 +42,7 @@ final class Line {
     }
 
     boolean isPending() {
-        return lines.isPending(index);
+        return lines.isNewer(index, Integer.MAX_VALUE - 1);
     }
 
     /** Returns whether it still existed when a crossing line had been removed. Its copies lack their common cell then. */

@@ -379,7 +379,11 @@ final class MatrixKernel
         }
         Write own = operation.write;
         if (own == null) {
-            record(operation, row, column);
+            // The undo of a restore removes its new lines with their values, and that removal can be cancelled.
+            int seen = context.referenceSequenceNumber();
+            if (!row.lines.isNewer(row.index, seen) && !column.lines.isNewer(column.index, seen)) {
+                record(operation, row, column);
+            }
             if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {
                 missed.clear();
             } else if (row.newest().isPending() || column.newest().isPending()) {

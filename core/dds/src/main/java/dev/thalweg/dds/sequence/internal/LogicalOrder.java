@@ -148,6 +148,17 @@ final class LogicalOrder {
         }
     }
 
+    /** Throws an {@link IllegalStateException} unless the list has the same runs as the tree. */
+    void checkLinks() {
+        Run listed = edge.next;
+        for (Run run = sequence.tree.first(); run != null || listed != edge; listed = listed.next) {
+            if (run == null || listed.parent == null || listed.next.previous != listed) {
+                throw new IllegalStateException("the logical order has other runs than the tree");
+            }
+            run = RunTree.adjacent(run, true);
+        }
+    }
+
     /* Moves a run with its copies, and with the runs behind it that have seen an insertion, or for null are pending. */
     private void move(Run first, @Nullable Stamp insertion, Run left) {
         Run last = withCopies(left);

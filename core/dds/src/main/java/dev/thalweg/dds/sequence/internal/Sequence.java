@@ -339,8 +339,8 @@ public final class Sequence {
      * are wrong until they are resubmitted.
      */
     public void rollback(Stamp stamp) {
-        boolean newest = pending.peekLast() == stamp;
-        if (newest) {
+        boolean typedInCopy = false;
+        if (pending.peekLast() == stamp) {
             pending.removeLast();
         } else {
             ArrayDeque<Stamp> older = new ArrayDeque<>();
@@ -349,11 +349,16 @@ public final class Sequence {
             }
             older.forEach(pending::addFirst);
             withdrawals++;
+            // A resubmission may have moved later insertions before the units that return.
+            copies.changed |= stamp.edit instanceof SequenceEdit.Remove;
+            for (Run run : stamp.inOrder()) {
+                typedInCopy |= run.insertion == stamp && run.original != null && run.next.pending();
+            }
         }
         dropAbandoned();
         pendingSent -= stamp.sentCount();
         revoke(stamp);
-        if (!newest && stamp.undoes) {
+        if (typedInCopy) {
             var unused = order.arrange();
         }
     }
@@ -423,6 +428,7 @@ public final class Sequence {
     /** Throws an {@link IllegalStateException} if an invariant is violated. */
     public void check() {
         RunTree.check(tree.root);
+        order.checkLinks();
         int shown = tree.root.lengthIn(new View(null, View.LATEST, true, Integer.MAX_VALUE));
         if (shown != length()) {
             throw new IllegalStateException("the cached length is " + shown + " instead of " + length());

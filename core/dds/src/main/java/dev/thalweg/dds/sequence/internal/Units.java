@@ -42,12 +42,6 @@ public abstract class Units {
         }
     }
 
-    /** Returns whether the insertion of a unit is pending. */
-    public final boolean isPending(int index) {
-        Run run = run(index);
-        return run != null && run.pending();
-    }
-
     /** Returns the run with the latest copy of a unit, or null if it has none. */
     public final @Nullable Run copyOf(int index) {
         Run run = run(index);
@@ -57,6 +51,12 @@ public abstract class Units {
     /** Returns the index of a unit in its run. */
     public final int offset(int index) {
         return index - Objects.requireNonNull(run(index)).start;
+    }
+
+    /** Returns whether a unit was inserted after a sequence number. */
+    public final boolean isNewer(int index, int sequenceNumber) {
+        Run run = run(index);
+        return run != null && run.insertion.sequenceNumber > sequenceNumber;
     }
 
     /** Returns the sequence number of the removal of a unit, or the highest integer if none has been sequenced. */
