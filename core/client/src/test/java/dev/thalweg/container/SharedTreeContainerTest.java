@@ -234,6 +234,18 @@ class SharedTreeContainerTest {
     }
 
     @Test
+    void undoEndsAfterConcurrentMovesHavePutNodesIntoEachOther() {
+        start("[['p'],['q'],{'id':'n','text':'kept'}]");
+        TreeHistory history = hers.history(5);
+        root(hers).get(1).move(0, root(hers), 0, 1);
+        root(his).get(0).move(0, root(his), 1, 2);
+        rig.service.settle();
+        root(hers).remove(0, 1);
+        history.undo();
+        assertSettlesAs("[{'id':'n','text':'kept'}]");
+    }
+
+    @Test
     void anUpgradeThatIsSequencedAfterAConcurrentEditIsMadeAgain() {
         start("[]");
         TreeSchema wider = schema(FieldSchema.optional(TreeSchema.STRING));

@@ -108,7 +108,12 @@ final class Duplicates {
                 if (!identity.isEmpty()) {
                     visitor.accept(identity, node);
                 }
-                open.addAll(node.children());
+                for (Node child : node.children()) {
+                    // Concurrent moves can put a node into itself.
+                    if (child != top) {
+                        open.add(child);
+                    }
+                }
             }
         }
     }
