@@ -69,7 +69,8 @@ class RandomRestoreTest {
         for (int step = 0; step < 40; step++) {
             TreeNode node = nodes.get(random.nextInt(nodes.size()));
             TreeNode target = lists.get(random.nextInt(lists.size()));
-            if (node.index() >= 0 && !node.contains(target)) {
+            // Edits reach only 21 levels below the root.
+            if (node.index() >= 0 && !node.contains(target) && depth(target) + height(node) <= 21) {
                 target.move(random.nextInt(target.size() + 1), node.parent(), node.index(), node.index() + 1);
                 node.set("title", TreeContent.of("step " + step));
             }
@@ -78,5 +79,14 @@ class RandomRestoreTest {
 
         document.restore(point, true);
         assertThat(RandomDocument.nodes(client)).filteredOn(node -> node.kind() != TreeNode.Kind.LEAF).isEqualTo(nodes);
+    }
+
+    private static int depth(TreeNode node) {
+        TreeNode parent = node.parent();
+        return parent == null ? 0 : 1 + depth(parent);
+    }
+
+    private static int height(TreeNode node) {
+        return 1 + node.children().stream().mapToInt(RandomRestoreTest::height).max().orElse(0);
     }
 }
