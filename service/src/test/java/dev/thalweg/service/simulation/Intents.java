@@ -132,10 +132,10 @@ final class Intents {
                 || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));
         oracle.require(justified, Invariant.PERMITTED_IS_ACCEPTED,
                 () -> "an edit of " + tab + " was rejected: " + edit.reason());
-        if (known != null && pending.size() <= 16) {
+        if (known != null && tab.container.batchOrder().latest() - batch < 16) {
             withdraw(known);
         } else if (!tab.isDraft) {
-            // Of many pending edits, all that the token does not permit are taken back at once.
+            // Of many pending batches, all that the token does not permit are taken back at once.
             doubt();
         }
     }

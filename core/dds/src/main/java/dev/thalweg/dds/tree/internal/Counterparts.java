@@ -27,6 +27,8 @@ final class Counterparts {
     private final Map<Cell, Cell> cells = new HashMap<>();
     /* The removed nodes that no pending undo brings back any more. */
     private final Set<Node> dropped = new HashSet<>();
+    /* The counterparts of those that the user has edited. The undo of a restore must not remove them with these edits. */
+    private final Set<@Nullable Node> kept = new HashSet<>();
     private boolean changed;
 
     Counterparts(Timeline timeline, Duplicates duplicates, Restores restores) {
@@ -61,6 +63,14 @@ final class Counterparts {
                     dropped.add(node);
                 } else {
                     restores.doubled |= unnamed;
+                }
+            }
+        }
+        for (Commit commit : timeline.pending) {
+            for (Step step : steps(commit)) {
+                Node top = commit.undoes > 0 || step.target == null ? null : step.target.owner.climb(null, false);
+                if (dropped.contains(top)) {
+                    kept.add(counterpart(top));
                 }
             }
         }
@@ -99,7 +109,8 @@ final class Counterparts {
         List<Node> required = change.required;
         change.required = List.of();
         required.forEach(node -> change.require(Objects.requireNonNullElse(counterpart(node), node)));
-        changed |= change.steps.removeIf(step -> commit.undoesSequenced() && dropped.contains(step.node));
+        changed |= change.steps.removeIf(step -> commit.undoesSequenced()
+                && (dropped.contains(step.node) || step.kind == Step.DETACH && kept.contains(step.node)));
         for (int i = 0; i < change.steps.size(); i++) {
             Step step = change.steps.get(i);
             Node node = step.kind == Step.SET && step.node != null && step.node.value() != null ? null
