@@ -131,6 +131,7 @@ const sidebar = [
     ], true),
     section("About Thalweg", [
       page("Release notes", "release-notes"),
+      page("Upgrade guide", "upgrading"),
       page("Glossary", "glossary"),
       page("Performance", "performance"),
       page("Compatibility with Fluid", "fluid"),
