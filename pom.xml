@@ -561,6 +561,7 @@
               </manifest>
               <manifestEntries>
                 <Automatic-Module-Name>${thalweg.module}</Automatic-Module-Name>
+                <Implementation-Version>${project.version}</Implementation-Version>
               </manifestEntries>
             </archive>
           </configuration>

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Spec;
  * The command line of the service. It starts the service with the demo pages, prints its URL, and stops it when the
  * process is terminated.
  */
-@Command(name = "thalweg-server-stub", mixinStandardHelpOptions = true, version = "0.1.0-SNAPSHOT", sortOptions = false, description = "The Thalweg service with an embedded database and the demo page.")
+@Command(name = "thalweg-server-stub", mixinStandardHelpOptions = true, versionProvider = Main.Version.class, sortOptions = false, description = "The Thalweg service with an embedded database and the demo page.")
 public final class Main implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
@@ -165,6 +166,15 @@ public final class Main implements Callable<Integer> {
             } catch (Exception e) {
                 System.err.println(e.getMessage());
             }
+        }
+    }
+
+    /** Reads the version from the manifest of the jar. */
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = Main.class.getPackage().getImplementationVersion();
+            return new String[] {Objects.requireNonNullElse(version, "unknown")};
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.thalweg.service.settings.Settings;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Mixin;
  * The command line of the production service. Without options it stores documents in a folder. It prints its URL when it
  * is ready, and stops when the process is terminated.
  */
-@Command(name = "thalweg-service", mixinStandardHelpOptions = true, version = "0.1.0-SNAPSHOT", sortOptions = false, description = "The Thalweg service.")
+@Command(name = "thalweg-service", mixinStandardHelpOptions = true, versionProvider = Main.Version.class, sortOptions = false, description = "The Thalweg service.")
 public final class Main implements Callable<Integer> {
     private static final String DNS_SECONDS = "networkaddress.cache.ttl";
 
@@ -43,5 +44,14 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() {
         return service.start();
+    }
+
+    /** Reads the version from the manifest of the jar. */
+    static final class Version implements CommandLine.IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            String version = Main.class.getPackage().getImplementationVersion();
+            return new String[] {Objects.requireNonNullElse(version, "unknown")};
+        }
     }
 }
