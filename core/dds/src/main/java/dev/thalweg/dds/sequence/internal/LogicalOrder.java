@@ -116,7 +116,7 @@ final class LogicalOrder {
     /** Adopts the order of the tree where it differs. Called after each operation. */
     void check() {
         for (int i = 0; i < unchecked.size(); i++) {
-            if (unchecked.get(i).live > 0) {
+            if (unchecked.get(i).live > 0 && unchecked.get(i).parent != null) {
                 check(unchecked.get(i));
             }
         }
