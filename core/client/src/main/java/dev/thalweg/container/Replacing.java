@@ -8,6 +8,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -48,6 +49,9 @@ final class Replacing implements PendingOp.Owner {
     private final List<UnsentEdit> returned = new ArrayList<>();
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
     private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
+    /* The paths and keys that the taken edits write, and the sequenced contents of the maps with an undo. */
+    private final Set<String> written = new HashSet<>();
+    private final Map<Channel, JsonObject> maps = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
     private boolean rebased;
     private @Nullable Container next;
@@ -207,7 +211,9 @@ final class Replacing implements PendingOp.Owner {
             batch.remaining().forEach(edit -> edits.addAll(rebase(container, edit, unchanged)));
             List<PendingOp> operations = container.submissions.collect(() -> {
                 for (PendingOp edit : edits) {
-                    String refusal = submit(container, edit, sent, unchanged);
+                    String refusal = edit instanceof PendingOp.Edit undo && mayOverwrite(container, undo, batch)
+                            ? "another client may have written its key since"
+                            : submit(container, edit, sent, unchanged);
                     if (refusal != null) {
                         refuse(edit, refusal);
                     } else if (edit instanceof PendingOp.Edit change && !change.automatic()) {
@@ -250,6 +256,7 @@ final class Replacing implements PendingOp.Owner {
             if (ChannelDriver.positional(edit.owner().object()) != null) {
                 unchanged.put(edit.owner(), false);
             } else if (edit.operation().repeatable(true) && container.stores.resolve(edit.owner().path()) != null) {
+                written.add(edit.owner().path() + "/" + key(edit));
                 return;
             }
         }
@@ -347,8 +354,30 @@ final class Replacing implements PendingOp.Owner {
         if (container.stores.resolve(edit.owner().path()) == null) {
             return MISSING;
         }
+        written.add(edit.owner().path() + "/" + key(edit));
         container.submissions.submit(new PendingOp.Repeated(this, edit));
         return null;
+    }
+
+    /* An undo in a map yields to the write of another client, unless it follows a pending write of its own key. */
+    private boolean mayOverwrite(Container container, PendingOp.Edit undo, PendingBatch batch) {
+        Channel map = undo.owner();
+        Channel loaded = container.stores.resolve(map.path());
+        if (undo.undoes() == 0 || !undo.operation().repeatable(true) || loaded == null) {
+            return false;
+        }
+        String key = key(undo);
+        return !written.contains(map.path() + "/" + key) && (map.remoteAt() > batch.reference
+                || !Objects.equals(sequenced(loaded).get(key), sequenced(map).get(key)));
+    }
+
+    private JsonObject sequenced(Channel map) {
+        return maps.computeIfAbsent(map, channel -> channel.object() instanceof SharedObject<?, ?> object
+                && previous.stores.sequencedSnapshot(object) instanceof JsonObject all ? all : JsonObject.EMPTY);
+    }
+
+    private static String key(PendingOp.Edit edit) {
+        return StoredOperation.string(edit.operation().toJson(), "key");
     }
 
     private static @Nullable String create(Container container, PendingOp creation, boolean exists) {
