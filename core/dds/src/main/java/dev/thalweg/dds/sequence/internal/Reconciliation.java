@@ -25,7 +25,7 @@ public final class Reconciliation {
             for (int j = 0; stamp.edit instanceof SequenceEdit.Insert && j < stamp.size(); j++) {
                 Run copy = stamp.get(j);
                 for (Run from = copy.live > 0 ? copy.original : null; from != null; from = from.original) {
-                    moveEdits(sequence, from, copy, true);
+                    moveEdits(sequence, from, copy, !copy.written);
                     renameUnits(from, copy);
                     changed = true;
                 }

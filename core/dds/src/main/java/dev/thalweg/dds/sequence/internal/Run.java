@@ -33,6 +33,8 @@ public final class Run extends Item {
     boolean superseded;
     /** Whether it is a pending copy of units that another client has brought back first. */
     boolean overtaken;
+    /** Whether this client has written to one of its units. */
+    boolean written;
     /** Its neighbours in a chain of {@link Copies}. */
     @Nullable
     Run original;
@@ -156,6 +158,7 @@ public final class Run extends Item {
         rest.removedByOthers = removedByOthers;
         rest.superseded = superseded;
         rest.overtaken = overtaken;
+        rest.written = written;
         insertion.add(rest);
         Units.added(rest);
         for (Link link = removals; link != null; link = link.next) {

@@ -35,10 +35,11 @@ public abstract class Units {
         return run != null && run.superseded;
     }
 
-    /** Lets a superseded unit stay after all, together with its neighbours in the copy. */
+    /** Lets a copy stay although its original was removed, together with its neighbours in the copy. */
     public final void keep(int index) {
         for (Run run = run(index); run != null; run = run.original) {
             run.superseded = false;
+            run.written = true;
         }
     }
 
