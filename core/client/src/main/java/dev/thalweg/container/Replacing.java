@@ -372,8 +372,11 @@ final class Replacing implements PendingOp.Owner {
     }
 
     private JsonObject sequenced(Channel map) {
-        return maps.computeIfAbsent(map, channel -> channel.object() instanceof SharedObject<?, ?> object
-                && previous.stores.sequencedSnapshot(object) instanceof JsonObject all ? all : JsonObject.EMPTY);
+        return maps.computeIfAbsent(map, channel -> {
+            SharedObject<?, ?> object = channel.object();
+            JsonValue all = object == null ? null : previous.stores.sequencedSnapshot(object);
+            return all instanceof JsonObject entries ? entries : JsonObject.EMPTY;
+        });
     }
 
     private static String key(PendingOp.Edit edit) {

@@ -26,7 +26,7 @@ final class Change {
     final Set<String> writes = new HashSet<>();
     /** The words that it removes if they still have their suggestion. */
     final Set<String> resolves = new HashSet<>();
-    /** What it reverts in removed content. That shows only if it is resubmitted to a copy. */
+    /** What it reverts with a result that depends on whether it is resubmitted after a restore. */
     final Set<String> hidden = new HashSet<>();
     final Set<String> parts = new HashSet<>();
     View after;

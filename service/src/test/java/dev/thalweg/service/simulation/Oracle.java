@@ -82,6 +82,8 @@ final class Oracle {
         /** The last restore, or undo of it, that may have replaced it because the log was deleted, or 0. */
         int replacedAt;
         boolean collectable;
+        /** The card with which its owner has moved it, or null. */
+        String movedWith;
         /** The text of a card. */
         Handle text;
         /** The user who has moved it into a deleted place, or null. */
@@ -232,6 +234,12 @@ final class Oracle {
             require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
                     || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated(), UNDO_IS_WHOLE,
                     () -> "an undo has written the rejected " + name);
+        }
+        for (View.Entry entry : change.moves.isEmpty() ? List.<View.Entry>of() : change.after.entries) {
+            Item item = items.get(entry.name());
+            if (item != null && item.owner == change.tab.user && change.moves.contains(entry.parent())) {
+                item.movedWith = entry.parent();
+            }
         }
         if (!change.reverts) {
             order.see(change.after, change.adds, null);
@@ -387,6 +395,12 @@ final class Oracle {
                 checkCells(item);
             }
             item.insertedAfter = author.restore() == null ? item.insertedAfter : author.restore().seen;
+            if (author.restore() != null && entry.isCard()) {
+                // It has reverted what was stored in the removed card, and was about to return with a pending move.
+                touched(author.restore().point, author.restore().seen, (each, other) -> true).stream().map(items::get)
+                        .filter(inner -> inner != null && item.name.equals(inner.movedWith))
+                        .forEach(inner -> inner.dropped = true);
+            }
             item.arrived = true;
             item.arrivedAt = number;
             item.sender = author.tab();

@@ -100,7 +100,7 @@ class SimulationTest {
     /** The oracle alone would accept that the card or its title returns to its author instead. */
     @ParameterizedTest
     @ValueSource(strings = {"set_field 2 1 0", "remove_card 2 1 0", "move_card 2 1 0", "remove_card 2 1 1500",
-            "move_card 2 1 1500"})
+        "move_card 2 1 1500"})
     void appliesAPendingUndoToARestoredColumn(String edit) {
         Simulation.Run run = Simulation.play(Step.parse("set_key 2 1 1500; " + edit
                 + "; go_offline 2 0 10; undo 2 0 10; remove_column 1 1001 1500; restore 1 4 1500"));

@@ -90,6 +90,9 @@ final class UndoSteps {
     void received(int number, Oracle.Author author) {
         if (author.restore() != null) {
             all().forEach(entry -> entry.uncertain = true);
+            // In a counter, the later restore wins over the pending undo of an earlier one.
+            tab.intents.pending.stream().filter(change -> change.revertsRestore).forEach(change -> change.touched
+                    .stream().filter(name -> name.startsWith(Board.COUNTER)).forEach(change.hidden::add));
         }
         if (author.user() != tab.user) {
             return;

@@ -1,12 +1,12 @@
 package dev.thalweg.dds.counter;
 
-import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
 import dev.thalweg.dds.counter.CounterOperation.Increment;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -78,7 +78,7 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
         Increment increment = increment(operation);
         sequenced += increment.amount();
         if (undos != null && own) {
-            undos.acknowledged(increment);
+            undos.acknowledged(increment, context.sequenceNumber());
         } else if (undos != null) {
             undos.remote(undoes);
         }
@@ -120,6 +120,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     @Override
     @SuppressWarnings("ReferenceEquality")
     public @Nullable CounterOperation resubmit(CounterOperation operation) {
+        if (undos != null) {
+            undos.resubmitting(operation);
+        }
         return dropped.removeIf(each -> each == operation) ? null : operation;
     }
 

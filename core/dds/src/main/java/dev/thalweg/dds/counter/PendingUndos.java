@@ -13,7 +13,7 @@ final class PendingUndos {
     private static final class Undo {
         final Increment increment;
         /* See Restores.undoes, Restores.count and Restores.reverted. */
-        final int undoes;
+        int undoes;
         final int count;
         final @Nullable Undoable reverted;
         /* If it comes from a store: the pending increment that it reverts. */
@@ -69,7 +69,22 @@ final class PendingUndos {
         undos.forEach(undo -> undo.repeated |= undoes < Integer.MAX_VALUE && undo.target() == undoes);
     }
 
-    void acknowledged(Increment increment) {
+    /** Lets a resubmitted undo name the increment that was still pending when it was made. */
+    void resubmitting(CounterOperation increment) {
+        for (Undo undo : undos) {
+            restores.undoes = undo.increment == increment ? undo.target() : restores.undoes;
+        }
+    }
+
+    void acknowledged(Increment increment, int sequenceNumber) {
+        // The redo of an undo stays or goes with that.
+        Increment last = increment;
+        for (Undo undo : undos) {
+            if (undo.stored == last) {
+                undo.undoes = sequenceNumber;
+                last = undo.increment;
+            }
+        }
         for (int i = 0; i < undos.size(); i++) {
             if (undos.get(i).increment == increment) {
                 restores.doubled |= isNeedless(undos.get(i));

@@ -115,9 +115,10 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
             }
             return List.of();
         }
+        Undo undo = isIndependent(operation) ? undos.get(key(operation)) : null;
         if (operation instanceof MapOperation.Clear) {
-            undos.forEach((key, undo) -> undo.remote = new MapOperation.Delete(key));
-        } else if (undos.get(key(operation)) instanceof Undo undo) {
+            undos.forEach((key, each) -> each.remote = new MapOperation.Delete(key));
+        } else if (undo != null) {
             undo.remote = operation;
         }
         return values.sequenced(keyed(operation));

@@ -78,7 +78,7 @@ final class Counterparts {
         return changed;
     }
 
-    private static List<Step> steps(Commit commit) {
+    static List<Step> steps(Commit commit) {
         List<Step> steps = new ArrayList<>();
         commit.changes.forEach(change -> steps.addAll(change.steps));
         return steps;
@@ -116,14 +116,14 @@ final class Counterparts {
             Node node = step.kind == Step.SET && step.node != null && step.node.value() != null ? null
                     : counterpart(step.node);
             Place target = place(step.target);
+            Node array = target instanceof Cell ? counterpart(target.owner) : null;
             Node placed = node == null ? step.node : node;
             if (target != null && step.node != null && step.node.exists() && step.node.place == step.target
                     && (step.node.placed() || node != null && step.kind == Step.PLACE)) {
                 // It undoes a pending edit, which has taken the counterpart from its place instead.
                 placed = target instanceof Slot ? target.node : placed;
                 target = target instanceof Cell && node != null && node.place instanceof Cell cell ? cell : target;
-            } else if (step.kind == Step.PLACE && target instanceof Cell old
-                    && counterpart(old.owner) instanceof Node array) {
+            } else if (step.kind == Step.PLACE && target instanceof Cell old && array != null) {
                 // It undoes a sequenced edit, whose empty cell the counterpart of the array lacks.
                 Cell cell = new Cell(array);
                 Name name = commit.revision.fresh();

@@ -43,6 +43,14 @@ final class Duplicates {
         }
     }
 
+    /** Called when another client has sent a stored undo. What it has left out has a copy, which can be anywhere. */
+    void sentAs(Commit undo, Commit sent) {
+        if (forest.root.node != null && Counterparts.steps(sent).size() < Counterparts.steps(undo).size()) {
+            arrived.add(forest.root.node);
+            due = true;
+        }
+    }
+
     private boolean isNeeded() {
         return !retention.retained.isEmpty() || !timeline.pending.isEmpty();
     }

@@ -622,6 +622,8 @@ public final class TreeKernel
             if (own == null) {
                 host().applied(commit, context.clientId());
                 duplicates.received(commit);
+            } else if (local && own.undoesSequenced()) {
+                duplicates.sentAs(own, commit);
             }
             timeline.receive(commit, context.sequenceNumber());
             repetition.keep();
