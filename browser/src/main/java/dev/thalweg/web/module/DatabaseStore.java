@@ -213,14 +213,25 @@ final class DatabaseStore extends DeviceStore {
     @JSBody(script = "return !!(globalThis.navigator && navigator.locks);")
     private static native boolean hasWebLocks();
 
-    /* If the browser refuses to use locks, every claim succeeds. */
+    /*
+     * If the browser refuses to use locks, every claim succeeds. WebKit takes the locks of a page in the back/forward cache
+     * away, and rejects their requests when the page is shown again.
+     */
     @JSBody(params = {"name", "patience", "locked"}, script = """
             var answer = function(release) { queueMicrotask(function() { locked(release); }); };
             var unlocked = function(error) { answer(error && error.name === 'TimeoutError' ? null : function() {}); };
-            var options = patience ? { signal: AbortSignal.timeout(patience) } : { ifAvailable: true };
-            navigator.locks.request(name, options, function(lock) {
-              return lock ? new Promise(answer) : answer(null);
-            }).catch(unlocked);""")
+            var held;
+            var request = function(options) {
+              var granted;
+              navigator.locks.request(name, options, function(lock) {
+                granted = lock;
+                if (!lock) { answer(null); } else if (!held) { held = new Promise(answer); }
+                return held;
+              }).catch(function(error) {
+                if (granted) { request({}); } else if (!held) { unlocked(error); }
+              });
+            };
+            request(patience ? { signal: AbortSignal.timeout(patience) } : { ifAvailable: true });""")
     private static native void lock(String name, int patience, Locked locked);
 
     @JSBody(params = "release", script = "release();")

@@ -235,6 +235,10 @@ public final class BrowserJournal implements Journal {
                 : new JournalEntry.Damaged(version, "the checksum is not that of its " + bytes.length + " bytes");
     }
 
+    /*
+     * WebKit suspends a page in the back/forward cache together with its transactions, which then block those of all other
+     * pages. So such a page aborts them and closes its connection. If it is shown again, `run` retries them.
+     */
     @JSBody(params = {"name", "opened", "failed"}, script = """
             try {
               var request = indexedDB.open(name, 1);
@@ -243,9 +247,23 @@ public final class BrowserJournal implements Journal {
                 request.result.createObjectStore('records');
               };
               request.onsuccess = function() {
-                var database = request.result;
-                database.onversionchange = function() { database.close(); };
-                opened(database);
+                var database = request.result, active = new Set(), listening = new AbortController();
+                var end = database.onversionchange = function() { listening.abort(); database.close(); };
+                if (globalThis.addEventListener) {
+                  addEventListener('pagehide', function(event) {
+                    if (event.persisted) {
+                      active.forEach(function(each) { try { each.abort(); } catch (committing) {} });
+                      end();
+                    }
+                  }, { signal: listening.signal });
+                }
+                opened({ close: end, begin: function(stores, mode, aborted) {
+                  var transaction = database.transaction(stores, mode, { durability: 'strict' });
+                  active.add(transaction);
+                  transaction.addEventListener('complete', function() { active.delete(transaction); });
+                  transaction.onabort = function() { active.delete(transaction); aborted(String(transaction.error)); };
+                  return transaction;
+                } });
               };
               request.onerror = function() { failed(String(request.error)); };
             } catch (e) { failed(String(e)); }
@@ -257,10 +275,9 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "expected", "copies", "sums", "made", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams', 'records'], 'readwrite', { durability: 'strict' });
+              var transaction = database.begin(['streams', 'records'], 'readwrite', failed);
               var row, stale = -1;
               transaction.oncomplete = function() { made(row.truncated, row.version, stale); };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               var streams = transaction.objectStore('streams'), records = transaction.objectStore('records');
               streams.get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0, snapshot: null };
@@ -279,7 +296,7 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "after", "limit", "row", "done", "failed"}, script = """
             try {
-              var transaction = database.transaction(['records'], 'readonly');
+              var transaction = database.begin(['records'], 'readonly', failed);
               var found = [];
               transaction.oncomplete = function() {
                 for (var i = 0; i < found.length; i++) {
@@ -287,7 +304,6 @@ public final class BrowserJournal implements Journal {
                 }
                 done();
               };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               var range = IDBKeyRange.bound([stream, after + 1], [stream, Infinity]);
               transaction.objectStore('records').getAll(range, limit).onsuccess = function(event) {
                 found = event.target.result;
@@ -299,10 +315,9 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "made", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams'], 'readonly');
+              var transaction = database.begin(['streams'], 'readonly', failed);
               var row;
               transaction.oncomplete = function() { made(row.truncated, row.version, -1); };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               transaction.objectStore('streams').get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0 };
               };
@@ -312,10 +327,9 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "upTo", "made", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams', 'records'], 'readwrite', { durability: 'strict' });
+              var transaction = database.begin(['streams', 'records'], 'readwrite', failed);
               var row, stale = -1;
               transaction.oncomplete = function() { made(row.truncated, row.version, stale); };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               var streams = transaction.objectStore('streams');
               streams.get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0, snapshot: null };
@@ -331,10 +345,9 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "version", "copy", "sum", "made", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams'], 'readwrite', { durability: 'strict' });
+              var transaction = database.begin(['streams'], 'readwrite', failed);
               var row, stale = -1;
               transaction.oncomplete = function() { made(row.truncated, row.version, stale); };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               var streams = transaction.objectStore('streams');
               streams.get(stream).onsuccess = function(event) {
                 row = event.target.result || { truncated: 0, version: 0, snapshot: null };
@@ -349,13 +362,12 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "row", "done", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams'], 'readonly');
+              var transaction = database.begin(['streams'], 'readonly', failed);
               var snapshot = null;
               transaction.oncomplete = function() {
                 if (snapshot) row(snapshot.version, snapshot.sum, new Int8Array(snapshot.bytes));
                 done();
               };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               transaction.objectStore('streams').get(stream).onsuccess = function(event) {
                 snapshot = event.target.result ? event.target.result.snapshot : null;
               };
@@ -365,9 +377,8 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "stream", "made", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams', 'records'], 'readwrite', { durability: 'strict' });
+              var transaction = database.begin(['streams', 'records'], 'readwrite', failed);
               transaction.oncomplete = function() { made(0, 0, -1); };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               transaction.objectStore('streams').delete(stream);
               transaction.objectStore('records').delete(IDBKeyRange.bound([stream, 0], [stream, Infinity]));
             } catch (e) { setTimeout(function() { failed(String(e)); }, 0); }
@@ -376,13 +387,12 @@ public final class BrowserJournal implements Journal {
 
     @JSBody(params = {"database", "prefix", "name", "done", "failed"}, script = """
             try {
-              var transaction = database.transaction(['streams'], 'readonly');
+              var transaction = database.begin(['streams'], 'readonly', failed);
               var names = [];
               transaction.oncomplete = function() {
                 for (var i = 0; i < names.length; i++) name(names[i]);
                 done();
               };
-              transaction.onabort = function() { failed(String(transaction.error)); };
               var cursors = transaction.objectStore('streams').openKeyCursor(IDBKeyRange.lowerBound(prefix));
               cursors.onsuccess = function() {
                 var cursor = cursors.result;

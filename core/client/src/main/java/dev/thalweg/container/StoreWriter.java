@@ -96,6 +96,11 @@ final class StoreWriter {
             slot.writeAhead(copy);
         }
         changedAhead = false;
+        if (!stopped && !owner.isReleased()) {
+            // A page can return after another one has taken its slot. Only an ordinary write notices that.
+            changed = true;
+            schedule(false);
+        }
     }
 
     /** Deletes another slot, which must be claimed, after the next write. */
