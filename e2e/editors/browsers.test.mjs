@@ -1,0 +1,118 @@
+// Uses editors, forms and stores with real keys in a browser that a WebDriver server controls. OtherBrowsersIT runs it.
+// usage: node browsers.test.mjs DRIVER_URL PAGE_URL SERVICE_URL
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { after, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+
+const [driver, page, url] = process.argv.slice(2);
+const [BACKSPACE, TAB, ENTER, CONTROL, END] = "\uE003\uE004\uE006\uE009\uE010";
+const CONTROLS = { tiptap: ".tiptap", quill: ".ql-editor", codemirror: ".cm-content", form: "textarea" };
+
+async function request(path, body, method = "POST") {
+    const response = await fetch(`${driver}/session${path}`, { method, body: JSON.stringify(body), headers: { "Content-Type": "application/json" } });
+    const { value } = await response.json();
+    assert(response.ok, `${path}: ${value?.error} ${value?.message}`);
+    return value;
+}
+
+const { sessionId } = await request("", { capabilities: {} });
+after(() => request(`/${sessionId}`, undefined, "DELETE"));
+
+const send = (command, body = {}) => request(`/${sessionId}/${command}`, body);
+const evaluate = (expression) => send("execute/sync", { script: `const { ada, bob } = window.users ?? {}; return ${expression};`, args: [] });
+const click = async (value) => send(`element/${Object.values(await send("element", { using: "css selector", value }))[0]}/click`);
+const keys = (actions) => send("actions", { actions: [{ type: "key", id: "keyboard", actions }] });
+const stroke = (value, between = []) => [{ type: "keyDown", value }, ...between, { type: "keyUp", value }];
+const type = (text) => keys([...text].flatMap((key) => stroke(key)));
+const control = (key) => keys(stroke(CONTROL, stroke(key)));
+
+async function until(expression, expected = true) {
+    for (const end = Date.now() + 30_000; Date.now() < end && !isDeepStrictEqual(await evaluate(expression), expected);) {
+        await setTimeout(50);
+    }
+    assert.deepEqual(await evaluate("window.errors"), []);
+    assert.deepEqual(await evaluate(expression), expected);
+}
+
+const loaded = () => until("bob !== undefined");
+const open = (id = randomUUID()) => send("url", { url: `${page}?${new URLSearchParams({ url, id })}` }).then(loaded).then(() => id);
+const bothShow = (name, text) => until(`[ada.shown().${name}, bob.shown().${name}]`, [text, text]);
+
+async function append(user, name, text) {
+    await click(`#${user} ${CONTROLS[name]}`);
+    await control(END);
+    await type(text);
+}
+
+for (const name of ["tiptap", "quill", "codemirror"]) {
+    test(`two users type in ${name}, and one undoes`, async () => {
+        await open();
+        await append("ada", name, `low tidy${BACKSPACE}e${ENTER}at`);
+        await bothShow(name, "low tide\nat");
+        await append("bob", name, "6");
+        await bothShow(name, "low tide\nat6");
+        await append("ada", name, " pm");
+        await bothShow(name, "low tide\nat6 pm");
+        await click(`#bob ${CONTROLS[name]}`);
+        await control("z");
+        await bothShow(name, "low tide\nat pm");
+    });
+}
+
+test("keys make a suggestion, which another user accepts", async () => {
+    await open();
+    await append("ada", "tiptap", "pier 12");
+    await bothShow("tiptap", "pier 12");
+    await evaluate("bob.suggestions.suggesting = true");
+    await append("bob", "tiptap", `${BACKSPACE}${BACKSPACE}34`);
+    await until("ada.suggestions.list().map(({ deleted, inserted }) => [deleted, inserted])", [["12", "34"]]);
+    await evaluate("ada.suggestions.acceptAll()");
+    await bothShow("tiptap", "pier 34");
+});
+
+test("a form writes finished values", async () => {
+    await open();
+    await append("ada", "form", `rope${TAB}125`);
+    await bothShow("form", "rope");
+    assert.equal(await evaluate("ada.fields.has('amount')"), false);
+    await click("#ada [name=urgent]");
+    await until("[bob.fields.get('amount'), bob.fields.get('urgent')]", [125, true]);
+});
+
+const disconnect = () => evaluate("Promise.all(ada.connections.map((each) => (each.disconnect(), each.stored())))");
+/* WebKit keeps the page in its back/forward cache, where it must not block the store. */
+const followLink = () => click("#ada a").then(() => until("location.search === '?away' && 'errors' in window"));
+const WAYS = {
+    back: () => followLink().then(() => send("back")).then(loaded),
+    link: (id) => followLink().then(() => open(id)),
+    reload: () => send("refresh").then(loaded),
+};
+
+for (const name of Object.keys(CONTROLS)) {
+    test(`the last offline edit in ${name} survives leaving the page`, async () => {
+        const id = await open();
+        let typed = "";
+        for (const [way, leave] of Object.entries(WAYS)) {
+            await disconnect();
+            await append("ada", name, way);
+            await leave(id);
+            // A page from the browser's back/forward cache is still disconnected.
+            await evaluate("ada.connections.forEach((each) => each.connect())");
+            await bothShow(name, typed += way);
+        }
+    });
+}
+
+test("the last edit survives in a page that returns after another one has used its store", async () => {
+    const id = await open();
+    await disconnect();
+    await send("url", { url: `${page}?${new URLSearchParams({ url, id, second: true })}` }).then(loaded);
+    await disconnect();
+    await send("back").then(loaded);
+    await disconnect();
+    await append("ada", "form", "anchor");
+    await WAYS.reload();
+    await bothShow("form", "anchor");
+});
