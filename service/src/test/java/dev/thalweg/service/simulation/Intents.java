@@ -143,7 +143,8 @@ final class Intents {
     private boolean isForbidden(Change change, String reason, Link.Refusal refusal) {
         if (reason.startsWith(Board.REASON)) {
             return reason.endsWith("closed") ? refusal.closed()
-                    : change.context.stream().anyMatch(Oracle::isForbidden);
+                    : change.context.stream().anyMatch(Oracle::isForbidden)
+                            || world.changes.stream().anyMatch(other -> hidesForbidden(other, change));
         } else if (reason.endsWith("removed for good")) {
             return change.context.stream().anyMatch(oracle.kept::mayBeCollected);
         } else if (reason.contains(".hours cannot be")) {
@@ -160,6 +161,12 @@ final class Intents {
         boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
         return change.parts.stream().anyMatch(
                 part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
+    }
+
+    /* A transaction can put a forbidden item into a card and remove that. The service checks it when it comes back. */
+    private static boolean hidesForbidden(Change transaction, Change later) {
+        return !Collections.disjoint(transaction.context, later.adds) && transaction.touched.stream().anyMatch(
+                name -> Oracle.isForbidden(name) && !transaction.before.has(name) && !transaction.after.has(name));
     }
 
     /* A later change may need a rejected one if it concerns the same items. All others must stay. */
