@@ -166,7 +166,10 @@ final class Drafts {
             tab.intents.requireStored(Math.max(number, tab.container.sequenceNumber()));
             List<Integer> batches = batches();
             // The edits of a tree are made again if a change of its schema has overtaken them.
-            int most = world.release > 1 || world.pageRelease > 1 ? 2 : 1;
+            // The draft's own change of the schema is made again as often as another edit overtakes it.
+            int others = batches.isEmpty() || tab.intents.pending.stream().noneMatch(change -> change.upgrades) ? 0
+                    : oracle.operations.subMap(batches.getFirst(), batches.getLast() + 1).size() - batches.size();
+            int most = world.release > 1 || world.pageRelease > 1 ? 2 + others : 1;
             oracle.require(edited ? batches.size() <= most && batches.contains(number) : batches.isEmpty(),
                     Invariant.NOTHING_DOUBLES, () -> "a merge has returned " + number + " and stored " + batches);
             oracle.require(!ifUnchanged || !edited || oracle.lastOperationBefore(number) <= point,
