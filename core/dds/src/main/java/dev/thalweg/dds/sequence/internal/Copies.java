@@ -134,7 +134,11 @@ public final class Copies {
             link(run.insertion, name);
         }
         changed |= !sequence.pending.isEmpty() &&
-                (name != null || !run.pending() && (run.previous.live == 0 || run.next.live == 0));
+                (name != null || !run.pending() && !(isPlain(run.previous) && isPlain(run.next)));
+    }
+
+    private static boolean isPlain(Run run) {
+        return run.live > 0 && run.shown > 0;
     }
 
     /* Puts a run behind a removed unit. Returns false if this client lacks that. */
@@ -142,7 +146,8 @@ public final class Copies {
         View view = viewBefore(run.insertion, name.removal());
         long key = key(name.removal(), name.position());
         Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
-        if (unit == null || unit.removals == null) {
+        // A summary in a store has no names, so that its tombstones can be behind later units.
+        if (unit == null || unit.removals == null || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
             return false;
         }
         shorten(unit, view == null ? 1 : sequence.tree.foundOffset + 1);
