@@ -155,6 +155,9 @@ final class Replacing implements PendingOp.Owner {
             if (!container.dirty()) {
                 end();
                 handOver(container);
+            } else if (container.readOnly()) {
+                // The document was locked meanwhile. The edits return to the application, which would wait otherwise.
+                container.dispose();
             }
         }
     }
