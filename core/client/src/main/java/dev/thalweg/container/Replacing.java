@@ -7,6 +7,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -36,6 +37,7 @@ final class Replacing implements PendingOp.Owner {
     private static final int UNAUTHORIZED = 401;
     private static final String DELETED = "the document was deleted, and another one has its id";
     private static final String MAY_BE_STORED = "the service may have stored it before";
+    private static final String OVERWRITTEN = "another client may have written its key since";
     private static final String MISSING = "its part of the document no longer exists";
 
     private final Container previous;
@@ -52,6 +54,8 @@ final class Replacing implements PendingOp.Owner {
     /* The paths and keys that the taken edits write, and the sequenced contents of the maps with an undo. */
     private final Set<String> written = new HashSet<>();
     private final Map<Channel, JsonObject> maps = new HashMap<>();
+    /* The undos that must not replace another value, by path and key. The service defers them if one arrives first. */
+    private final Map<String, PendingOp.Edit> yielding = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
     private boolean rebased;
     private @Nullable Container next;
@@ -215,7 +219,7 @@ final class Replacing implements PendingOp.Owner {
             List<PendingOp> operations = container.submissions.collect(() -> {
                 for (PendingOp edit : edits) {
                     String refusal = edit instanceof PendingOp.Edit undo && mayOverwrite(container, undo, batch)
-                            ? "another client may have written its key since"
+                            ? OVERWRITTEN
                             : submit(container, edit, sent, unchanged);
                     if (refusal != null) {
                         refuse(edit, refusal);
@@ -365,13 +369,18 @@ final class Replacing implements PendingOp.Owner {
     /* An undo in a map yields to the write of another client, unless it follows a pending write of its own key. */
     private boolean mayOverwrite(Container container, PendingOp.Edit undo, PendingBatch batch) {
         Channel map = undo.owner();
-        Channel loaded = container.stores.resolve(map.path());
-        if (undo.undoes() == 0 || !undo.operation().repeatable(true) || loaded == null) {
+        if (undo.undoes() == 0 || !undo.operation().repeatable(true)
+                || written.contains(map.path() + "/" + key(undo))) {
             return false;
         }
-        String key = key(undo);
-        return !written.contains(map.path() + "/" + key) && (map.remoteAt() > batch.reference
-                || !Objects.equals(sequenced(loaded).get(key), sequenced(map).get(key)));
+        yielding.put(map.path() + "/" + key(undo), undo);
+        return map.remoteAt() > batch.reference || isOverwritten(container, undo);
+    }
+
+    private boolean isOverwritten(Container container, PendingOp.Edit undo) {
+        Channel loaded = container.stores.resolve(undo.owner().path());
+        return loaded != null && loaded.object() instanceof SharedMap map
+                && !Objects.equals(map.get(key(undo)), sequenced(undo.owner()).get(key(undo)));
     }
 
     private JsonObject sequenced(Channel map) {
@@ -399,8 +408,12 @@ final class Replacing implements PendingOp.Owner {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
     public void resubmit(PendingOp operation) {
-        if (next != null) {
+        if (next != null && operation instanceof PendingOp.Repeated sent && sent.edit() instanceof PendingOp.Edit undo
+                && yielding.get(undo.owner().path() + "/" + key(undo)) == undo && isOverwritten(next, undo)) {
+            refuse(undo, OVERWRITTEN);
+        } else if (next != null) {
             PendingOp renamed = operation instanceof PendingOp.Repeated again
                     && again.edit() instanceof PendingOp.Edit edit
                             ? previous.connection.comments.rename(edit, next.user())
