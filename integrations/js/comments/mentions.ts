@@ -6,8 +6,8 @@ import { invalid } from "./shared.js";
 const MAX_MENTIONS = 50;
 /* Other scripts have no space after a name. */
 const WORD = String.raw`[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}0-9]`;
-const AT = new RegExp(`(?<!${WORD})@`, "gu");
-const CONTINUES = new RegExp(`^${WORD}`, "u");
+const AT = new RegExp(String.raw`(?=@)(?<!${WORD}|://\S{0,200})@`, "gu");
+const CONTINUES = new RegExp(`^[-_.@]?${WORD}`, "u");
 
 const isUser = (value: unknown): value is Author => typeof (value as Author | null)?.id === "string" && typeof (value as Author).name === "string";
 
@@ -15,7 +15,7 @@ const isUser = (value: unknown): value is Author => typeof (value as Author | nu
 function named(body: string, users: readonly Author[]): Author[] {
     const names = new Set(Array.from(users.length > 0 ? body.matchAll(AT) : [], ({ index }) => users.reduce((longest, { name }) => {
         const end = index + 1 + name.length;
-        return name.length > longest.length && body.startsWith(name, index + 1) && !CONTINUES.test(body.slice(end, end + 2)) ? name : longest;
+        return name.length > longest.length && body.startsWith(name, index + 1) && !CONTINUES.test(body.slice(end, end + 3)) ? name : longest;
     }, "")));
     const ids = new Set<string>();
     return users.filter(({ id, name }) => id !== "" && name !== "" && names.has(name) && !ids.has(id) && ids.add(id)).map(({ id, name }) => ({ id, name }));

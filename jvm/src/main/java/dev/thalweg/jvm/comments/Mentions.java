@@ -18,8 +18,8 @@ final class Mentions {
     private static final int MAX = 50;
     /* Other scripts have no space after a name. */
     private static final String WORD = "[\\p{IsLatin}\\p{IsGreek}\\p{IsCyrillic}0-9]";
-    private static final Pattern WORD_CHARACTER = Pattern.compile(WORD);
-    private static final Pattern AT = Pattern.compile("(?<!" + WORD + ")@");
+    private static final Pattern CONTINUES = Pattern.compile("[-_.@]?" + WORD);
+    private static final Pattern AT = Pattern.compile("(?=@)(?<!" + WORD + "|://\\S{0,200})@");
 
     private Mentions() {}
 
@@ -44,7 +44,7 @@ final class Mentions {
             for (Author user : users) {
                 int end = at.end() + user.name().length();
                 if (user.name().length() > longest.length() && body.startsWith(user.name(), at.end())
-                        && !WORD_CHARACTER.matcher(body).region(end, body.length()).lookingAt()) {
+                        && !CONTINUES.matcher(body).region(end, body.length()).lookingAt()) {
                     longest = user.name();
                 }
             }
