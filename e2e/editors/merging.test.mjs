@@ -5,7 +5,7 @@ import { mock, test } from "node:test";
 import { joinBackward, lift, setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
 import { liftListItem, sinkListItem, splitListItem, wrapInList } from "@tiptap/pm/schema-list";
 import { Plugin } from "@tiptap/pm/state";
-import { addColumnAfter, addColumnBefore, addRowAfter, deleteColumn, moveTableRow, toggleHeaderRow } from "@tiptap/pm/tables";
+import { addColumnAfter, addColumnBefore, addRowAfter, deleteColumn, deleteRow, moveTableRow, toggleHeaderRow } from "@tiptap/pm/tables";
 import { Decoration, DecorationSet } from "@tiptap/pm/view";
 import { TextDocument } from "thalweg/local";
 import * as current from "thalweg/prosemirror";
@@ -273,6 +273,25 @@ test("text that is typed in a coloured word follows a concurrent change of the c
         bob.at("o|ne").type("X");
         await settle();
         assertDocument(bob.doc, doc(p(styled("oXne", { color: "blue" }))));
+    }
+});
+
+test("the caret stays behind offline typing that returns into a range whose deletion was undone", async (t) => {
+    const cases = [
+        [doc(p("north pier closed")), "pi|er", (ada) => ada.at("|north pier clo|sed").type(""), doc(p("north pi123er closed"))],
+        [doc(sales), "3|0", run("|south", deleteRow), doc(table(["north", "10", "20"], ["south", "31230", "40"]))],
+    ];
+    for (const [start, caret, remove, expected] of cases) {
+        const [ada, bob, settle] = await twoEditors(t, kinds.SharedString, start);
+        bob.options.container.disconnect();
+        bob.at(caret).type("1").type("2");
+        remove(ada);
+        await settle();
+        ada.run(current.undo);
+        await settle();
+        bob.options.container.connect();
+        await settle();
+        assertDocument(bob.type("3").doc, expected);
     }
 });
 

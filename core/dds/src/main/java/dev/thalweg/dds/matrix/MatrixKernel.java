@@ -381,7 +381,8 @@ final class MatrixKernel
         if (own == null) {
             // The undo of a restore removes its new lines with their values, and that removal can be cancelled.
             int seen = context.referenceSequenceNumber();
-            if (operation.revertible != null && !row.lines.isNewer(row.index, seen) && !column.lines.isNewer(column.index, seen)) {
+            if (operation.revertible != null && !row.lines.isNewer(row.index, seen)
+                    && !column.lines.isNewer(column.index, seen)) {
                 record(operation, row, column);
             }
             if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {

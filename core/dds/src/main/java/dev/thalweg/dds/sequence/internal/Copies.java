@@ -147,7 +147,8 @@ public final class Copies {
         long key = key(name.removal(), name.position());
         Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
         // A summary in a store has no names, so that its tombstones can be behind later units.
-        if (unit == null || unit.removals == null || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
+        if (unit == null || unit.removals == null
+                || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
             return false;
         }
         shorten(unit, view == null ? 1 : sequence.tree.foundOffset + 1);
@@ -177,7 +178,7 @@ public final class Copies {
                 append(original, run);
             }
             if (rest != null) {
-                sequence.order.place(run, rest);
+                sequence.order.place(/* left= */ run, /* run= */ rest);
             }
             run = rest;
         }

@@ -180,6 +180,13 @@ final class LogicalOrder {
 
     /** Gives the pending runs this order in the tree, too. None may be on its way. Returns whether one has moved. */
     boolean arrange() {
+        Run typed = null;
+        for (Stamp stamp : sequence.pending) {
+            for (Run run : stamp.inOrder()) {
+                typed = run.insertion == stamp && !stamp.undoes && run.shown > 0 && run.content instanceof String ? run
+                        : typed;
+            }
+        }
         boolean moved = false;
         for (Stamp stamp : sequence.pending) {
             for (Run last : stamp.edit instanceof SequenceEdit.Insert ? stamp.inOrder() : List.<Run>of()) {
@@ -190,7 +197,7 @@ final class LogicalOrder {
                 // From the right, a run that passes only removed units causes no event.
                 for (Run run = right.pending() ? null : last; run != null && run.live == 0; run = run.previous) {
                     if (run.pending()) {
-                        moved |= arrange(run, right.parent == null ? null : right);
+                        moved |= arrange(run, right.parent == null ? null : right, run == typed);
                         right = run;
                     }
                 }
@@ -199,13 +206,13 @@ final class LogicalOrder {
         return moved;
     }
 
-    private boolean arrange(Run run, @Nullable Run right) {
+    private boolean arrange(Run run, @Nullable Run right, boolean hasCaret) {
         Run found = RunTree.adjacent(run, true);
         while (found != null && isTombstone(found)) {
             found = RunTree.adjacent(found, true);
         }
         if (found != right) {
-            sequence.move(run, right);
+            sequence.move(run, right, hasCaret);
         }
         return found != right;
     }

@@ -465,14 +465,25 @@ public final class Sequence {
         tree.remove(run);
     }
 
-    /** Moves a pending run directly before another one, or for null to the end. */
-    void move(Run run, @Nullable Run right) {
+    /**
+     * Moves a pending run directly before another one, or for null to the end.
+     *
+     * @param hasCaret whether the observer sees the passed units move instead, so that an editor's caret stays with it
+     */
+    void move(Run run, @Nullable Run right, boolean hasCaret) {
         int from = RunTree.shownBefore(run);
         run.insertion.scattered = true;
         tree.remove(run);
         tree.insertBefore(right, run, run.insertion);
         int to = RunTree.shownBefore(run);
-        if (run.shown > 0 && from != to) {
+        if (hasCaret) {
+            int start = to < from ? to + run.length : from;
+            int old = to < from ? to : from + run.length;
+            int end = start + Math.abs(to - from);
+            positions.forEach(start, end, (passed, first, last) -> observer.removed(old, passed));
+            positions.forEach(start, end,
+                    (passed, first, last) -> observer.inserted(RunTree.shownBefore(passed), passed));
+        } else if (run.shown > 0 && from != to) {
             observer.removed(from, run);
             observer.inserted(to, run);
         }
