@@ -55,7 +55,8 @@ export default class OrderForm {
 
     constructor() {
         const editable = (name: string) => name !== "priority" || !this.urgent();
-        injectForm(this.form, () => this.order() && { value: this.order()!, container: this.container()!, editable });
+        // The options are evaluated again whenever the status changes, which must not bind the form again.
+        injectForm(this.form, () => this.status() && this.order() && { value: this.order()!, container: this.container()!, editable });
         effect(() => Object.assign(window, { container: this.container(), order: this.order() }));
     }
 }

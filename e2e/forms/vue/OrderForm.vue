@@ -11,7 +11,8 @@ const lines = useValue(() => order.value?.lines);
 const urgent = useValue(order, (order) => order.urgent);
 const status = useStatus(container);
 const editable = (name: string) => name !== "priority" || !urgent.value;
-useForm(useTemplateRef("form"), () => container.value && order.value && { value: order.value, container: container.value, editable });
+// The options are evaluated again whenever the status changes, which must not bind the form again.
+useForm(useTemplateRef("form"), () => status.value && container.value && order.value && { value: order.value, container: container.value, editable });
 watchEffect(() => Object.assign(window, { container: container.value, order: order.value }));
 </script>
 

@@ -3,6 +3,7 @@
 
 import { computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import { stableOptions } from "../forms/stable.js";
 import {
     blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
     type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
@@ -150,8 +151,9 @@ export function injectBlobUrl(
 /** An `ElementRef`, such as that of `viewChild`. */
 type View<E> = MaybeSignal<{ readonly nativeElement: E } | undefined>;
 
-function injectBinding<E, O>(bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>): void {
-    const [view, given] = [toSignal(element), toSignal(options)];
+function injectBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>): void {
+    const [view, latest, stable] = [toSignal(element), toSignal(options), stableOptions<O>()];
+    const given = computed(() => stable(latest()));
     const binding = signal<FormBinding | undefined>(undefined);
     injectSubscription(computed(() => view() && given() && [view()!.nativeElement, given()!] as const), (pair) => {
         const unbind = bind(...pair as readonly [E, O]);
@@ -159,7 +161,7 @@ function injectBinding<E, O>(bind: (element: E, options: O) => FormBinding, elem
         return unbind;
     });
     // The option `editable` may read signals.
-    effect(() => binding()?.refresh());
+    effect(() => latest() && given() && binding()?.refresh());
 }
 
 /** Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. */

@@ -2,6 +2,7 @@
 
 import { computed, inject, shallowRef, toValue, watch, watchPostEffect, type App, type ComputedRef, type MaybeRefOrGetter } from "vue";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import { stableOptions } from "../forms/stable.js";
 import {
     blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
     type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
@@ -144,14 +145,15 @@ export function useBlobUrl(
 
 type Maybe<T> = MaybeRefOrGetter<T | null | undefined>;
 
-function useBinding<E, O>(bind: (element: E, options: O) => FormBinding, element: Maybe<E>, options: Maybe<O>): void {
+function useBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, element: Maybe<E>, options: Maybe<O>): void {
     const binding = shallowRef<FormBinding>();
-    watch([() => toValue(element), () => toValue(options)], ([target, given], _, onCleanup) => {
+    const stable = stableOptions<O>();
+    watch([() => toValue(element), () => stable(toValue(options))], ([target, given], _, onCleanup) => {
         const unbind = binding.value = target && given ? bind(target, given) : undefined;
         onCleanup(() => unbind?.());
     }, { immediate: true, flush: "post" });
     // The option `editable` may read reactive state.
-    watchPostEffect(() => binding.value?.refresh());
+    watchPostEffect(() => stable(toValue(options)) && binding.value?.refresh());
 }
 
 /** Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `v-model`. */
