@@ -103,6 +103,8 @@ class WebhooksTest {
             // Enough for a summary.
             increment(document, 1200);
             await().atMost(60, TimeUnit.SECONDS).until(() -> !receiver.calls(EventType.SUMMARIZED).isEmpty());
+            // An event has the last number of its write, which can be that of the summarizer's join. This edit is alone.
+            increment(document, 1);
             // Clients receive an operation before the service notes its time, from which the idle time counts.
             DocumentKey plan = new DocumentKey("acme", "plan");
             JsonValue last = JsonValue
