@@ -41,6 +41,7 @@ final class Scheduler {
     private final Deque<Runnable> following = new ArrayDeque<>();
     private double now = START;
     private int scheduled;
+    private int started;
     private Program current;
 
     /** An event loop. No task of it runs after it has ended. */
@@ -117,9 +118,9 @@ final class Scheduler {
         return (long) now;
     }
 
-    /** Returns the number of tasks so far. */
-    int scheduled() {
-        return scheduled;
+    /** Returns the number of tasks that have run. */
+    int started() {
+        return started;
     }
 
     void advance(double millis) {
@@ -140,6 +141,7 @@ final class Scheduler {
             Task next = tasks.remove();
             if (!next.cancelled && !next.program.ended) {
                 now = Math.max(now, next.due);
+                started++;
                 next.program.turn(next.work);
             }
         }

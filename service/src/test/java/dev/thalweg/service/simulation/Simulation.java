@@ -64,7 +64,7 @@ final class Simulation {
         } finally {
             logs.getTurboFilterList().remove(quiet);
         }
-        int tasks = world.scheduler.scheduled();
+        int tasks = world.scheduler.started();
         world.jobs.close();
         return new Run(played, world.oracle.violation(), world.trace, effects, tasks, world.oracle.excuses);
     }
