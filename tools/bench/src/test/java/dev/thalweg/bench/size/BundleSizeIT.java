@@ -18,7 +18,7 @@ final class BundleSizeIT {
         List<Weight> weights = SizeReport.weigh(project, limited);
 
         assertThat(SizeReport.complaints(weights)).isEmpty();
-        assertThat(weights).hasSize(6)
+        assertThat(weights).hasSize(7)
                 .allSatisfy(weight -> assertThat(weight.brotli()).isPositive().isLessThan(weight.gzip()))
                 .allSatisfy(weight -> assertThat(weight.gzip()).isLessThan(weight.raw()));
         assertThat(project.resolve("web/target/size.json")).content()
