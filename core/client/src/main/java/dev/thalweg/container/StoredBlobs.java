@@ -173,11 +173,12 @@ final class StoredBlobs {
         });
     }
 
-    /** Returns an operation with the storage id of its blob, or reports it and returns null if that was refused. */
+    /** Returns an operation with the storage id of its blob, or null if that is not needed or was refused. */
     @Nullable
     StoredOperation uploaded(StoredOperation operation) {
         if (operation.bytes == null) {
-            return operation;
+            // The program that waited for such an upload has ended, and the service may have deleted the bytes since.
+            return operation.localId().isEmpty() || isUsed(operation.localId()) ? operation : null;
         }
         Failure refusal = refusals.remove(operation.localId());
         if (refusal != null) {
@@ -187,6 +188,17 @@ final class StoredBlobs {
         String storageId = storageIds.get(operation.localId());
         // Without one, a copy of the store has added the blob to the document.
         return storageId == null ? null : operation(operation.localId(), operation.bytes, storageId);
+    }
+
+    private boolean isUsed(String localId) {
+        for (StoredBatch batch : batches.copy.batches) {
+            for (StoredOperation operation : batch.operations) {
+                if (operation.text.contains(localId)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Keeps a blob that the service has refused among the unsent edits, and reports the failure. */
