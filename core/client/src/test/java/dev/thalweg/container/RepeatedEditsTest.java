@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
@@ -141,6 +143,23 @@ class RepeatedEditsTest {
         history.undo();
         history.undo();
         assertTree("[]", ada.container);
+    }
+
+    @Test
+    void editsThatWereEncodedInStepsAreNotEncodedAgainInOneTask() {
+        Peer ada = rig.join();
+        ada.link.pauseUp(true);
+        addList(root(ada.container), "a");
+        addList(root(ben.container), "b");
+        rig.service.advance(10);
+        RepeatingKernel kernel = (RepeatingKernel) Objects
+                .requireNonNull(ChannelDriver.positional(tree(ada.container)));
+        List<JsonValue> encoded = new ArrayList<>();
+
+        assertThat(kernel.prepareResubmission(encoded::add)).isTrue();
+        assertThat(ada.container.restores.reconcile()).isFalse();
+        assertThat(kernel.prepareResubmission(encoded::add)).isTrue();
+        assertThat(encoded).hasSize(1);
     }
 
     @Test

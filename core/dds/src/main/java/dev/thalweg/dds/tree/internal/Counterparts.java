@@ -109,6 +109,7 @@ final class Counterparts {
         List<Node> required = change.required;
         change.required = List.of();
         required.forEach(node -> change.require(Objects.requireNonNullElse(counterpart(node), node)));
+        changed |= !required.equals(change.required);
         changed |= change.steps.removeIf(step -> commit.undoesSequenced()
                 && (dropped.contains(step.node) || step.kind == Step.DETACH && kept.contains(step.node)));
         for (int i = 0; i < change.steps.size(); i++) {

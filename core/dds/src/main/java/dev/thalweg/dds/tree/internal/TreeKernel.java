@@ -266,10 +266,10 @@ public final class TreeKernel
         }
         duplicates.due = false;
         host().changing();
-        early.clear();
         showTrunk();
         boolean changed = new Counterparts(timeline, duplicates, host().restores()).apply();
         if (changed) {
+            early.clear();
             encodePending();
             timeline.pending.forEach(Inverse::renew);
         }
