@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Tinylicious, Fluid's development service, on a free port. */
 public record Tinylicious(ChildProcess process, int port) implements AutoCloseable {
-    /** Starts the service and waits until it listens. The test is skipped when npm is missing or cannot fetch it. */
+    /** Starts the service and waits until it answers. The test is skipped when npm is missing or cannot fetch it. */
     public static Tinylicious start() throws IOException {
         TinyliciousPackage installed;
         try {
@@ -24,7 +24,8 @@ public record Tinylicious(ChildProcess process, int port) implements AutoCloseab
         ChildProcess process = ProcessCommand.of(installed.command()).folder(folder)
                 .environment(installed.environment(port, folder.resolve("storage-" + port)))
                 .log(folder.resolve("port-" + port + ".log")).start();
-        process.awaitPort(port);
+        // It opens and closes its port several times before it serves, to see whether the port is free.
+        process.awaitHttp(port);
         return new Tinylicious(process, port);
     }
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChildProcess implements AutoCloseable {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
     private static final int POLL_MILLIS = 20;
+    private static final int RESPONSE_MILLIS = 2000;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
     static {
@@ -97,6 +98,19 @@ public final class ChildProcess implements AutoCloseable {
             try {
                 new Socket(InetAddress.getLoopbackAddress(), port).close();
                 return true;
+            } catch (IOException notYet) {
+                return false;
+            }
+        });
+    }
+
+    /** Waits until an HTTP request to a port of the loopback interface gets a response, with any status. */
+    public void awaitHttp(int port) {
+        await("answer on port " + port, () -> {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.setSoTimeout(RESPONSE_MILLIS);
+                socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                return socket.getInputStream().readAllBytes().length > 0;
             } catch (IOException notYet) {
                 return false;
             }
