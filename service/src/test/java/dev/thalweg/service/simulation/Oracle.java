@@ -241,7 +241,9 @@ final class Oracle {
                 item.movedWith = entry.parent();
             }
         }
-        if (!change.reverts) {
+        if (change.reverts) {
+            order.returned.addAll(change.adds);
+        } else {
             order.see(change.after, change.adds, null);
         }
     }
