@@ -153,6 +153,9 @@ final class Replacing implements PendingOp.Owner {
             sending = true;
             if (!container.dirty()) {
                 previous.flush();
+                if (!rebased) {
+                    previous.restores.followCopies();
+                }
                 send(container, previous.submissions.take());
             }
             sending = false;
