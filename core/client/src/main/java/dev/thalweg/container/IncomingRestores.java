@@ -66,12 +66,14 @@ final class IncomingRestores {
         return channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object() : null;
     }
 
-    /** Tells the application if an undo may have doubled content of a channel. */
+    /** Tells the application if a copy without a name may have doubled content, or separated typed text from its place. */
     void report(Channel channel, SharedObject<?, ?> object) {
         Restores restores = ChannelDriver.restores(object);
-        if (restores.doubled) {
+        if (restores.doubled || restores.replaced) {
+            String reason = restores.doubled ? Returns.DOUBLED : Returns.REPLACED;
             restores.doubled = false;
-            container.inbound.afterMessage(() -> container.submissions.returns.doubled(channel));
+            restores.replaced = false;
+            container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
@@ -66,7 +67,7 @@ final class Replay {
             // Ids would become final with values that the service does not give them.
             applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
             OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
-            other.addUnprocessed(List.of(new SequencedMessage("stored", other.end() + 1,
+            other.addUnprocessed(List.of(new SequencedMessage(Original.STORED, other.end() + 1,
                     current.container.minimumSequenceNumber(), other.end() + 1 - end, end, message.type(),
                     message.contents(), message.metadata(), null, null, 0)));
         }

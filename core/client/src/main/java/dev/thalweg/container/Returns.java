@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Returns {
     static final String DELETED = "Another user has deleted the place of this edit";
     static final String DOUBLED = "Another user may have brought back the same content as this undo";
+    static final String REPLACED = "A restore has replaced the text around this edit";
 
     /** Copies states and takes care of them. A container has one if it has a store or a listener. */
     interface Keeper {
@@ -175,16 +176,16 @@ final class Returns {
         keeping.began(begun.state);
     }
 
-    /** Reports that a channel may have the content of an undo twice. */
+    /** Reports that an edit in a channel may not have had its intended effect. */
     @SuppressWarnings("NullAway") // A keeper without a store takes null for the present state.
-    void doubled(Channel channel) {
+    void warn(Channel channel, String reason) {
         if (watches()) {
             // Without a channel, it would rebase the pending batches, which may be on their way.
             Map<Channel, EarlierView> before = new HashMap<>();
             if (container.store == null) {
                 before.put(channel, null);
             }
-            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, DOUBLED), () -> true, before);
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, before);
             endIfDecided();
         }
     }

@@ -249,8 +249,7 @@ final class MatrixKernel
             written(row, column, operation, context);
         }
         if (axis != null && matrix != null) {
-            Restores restores = ChannelDriver.restores(matrix);
-            restores.doubled |= axis.sequence.copies.takeDoubled(restores.by(clientId), operation.edits);
+            axis.sequence.copies.report(ChannelDriver.restores(matrix), clientId, operation.edits);
         }
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());
