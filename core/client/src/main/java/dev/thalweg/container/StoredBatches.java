@@ -281,6 +281,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
             batch.seen = container.inbound.remoteEditAt > old.seen ? -1 : at;
             submissions.pending.add(batch);
             StoredBatch rebased = StoredBatch.of(batch, at);
+            origins.add(StoredBatch.origin(rebased.id));
             // Acknowledged batches leave the copy now. A replay takes them for remote, and must still include them.
             stored.add(acknowledgedAt > reference ? rebased.movedTo(at, rebased.operations) : rebased);
         }
