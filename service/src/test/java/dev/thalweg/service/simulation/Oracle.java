@@ -66,8 +66,6 @@ final class Oracle {
         boolean dropped;
         /** The pages of its owner that have removed it. */
         final Set<Tab> droppedIn = new HashSet<>();
-        /** The last operation with which an undo may have typed it again, perhaps into a card that is removed. */
-        int retypedAt;
         /** Whether the service's document has ever had it. */
         boolean arrived;
         /** The operation with which it last entered that document, and its page. */
@@ -257,10 +255,7 @@ final class Oracle {
         Restore restore = author.restore();
         List<Change> changes = restore == null ? author.tab().intents.sendable() : List.of();
         Set<String> intended = new HashSet<>();
-        for (Change change : changes) {
-            intended.addAll(change.touched);
-            change.retyped().stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.retypedAt = number);
-        }
+        changes.forEach(change -> intended.addAll(change.touched));
         if (changes.stream().anyMatch(change -> change.revertsRestore)) {
             items.values().stream().filter(item -> item.replacedAt > 0).forEach(item -> item.replacedAt = number);
         }
@@ -496,7 +491,7 @@ final class Oracle {
         requireSame(at(restore.point), after, open, AS_INTENDED, "the result of a restore");
     }
 
-    /** Checks that stored data has no word or value that is neither shown, quoted nor typed between two points. */
+    /** Checks that stored data has no word or value that is neither shown nor quoted between two points. */
     void requireOnly(String what, String data, int from, int to) {
         Set<String> shown = new HashSet<>();
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
@@ -505,11 +500,9 @@ final class Oracle {
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);
-            if (item != null && item.arrived && !shown.contains(name)) {
-                require(to > from && item.retypedAt > from, NOTHING_FORBIDDEN,
-                        () -> what + " has the deleted " + name + "; "
-                                + data.substring(Math.max(0, found.start() - 300), found.end()));
-            }
+            require(item == null || !item.arrived || shown.contains(name), NOTHING_FORBIDDEN, () -> what
+                    + " has the deleted " + name + "; "
+                    + data.substring(Math.max(0, found.start() - 300), found.end()));
         }
     }
 
