@@ -156,7 +156,9 @@ final class Intents {
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
                 || !Collections.disjoint(change.context, concurrent);
         if (reason.startsWith("The suggestion was decided")) {
-            return change.decides && overtaken;
+            // An undo cannot bring back the whole suggestion if another page has changed its words since the decision.
+            return change.decides && (overtaken || !Collections.disjoint(change.touched,
+                    oracle.touched(change.decidedAfter, change.seen, (number, author) -> author.tab() != tab)));
         }
         boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
         return change.parts.stream().anyMatch(

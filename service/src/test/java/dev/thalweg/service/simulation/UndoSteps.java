@@ -142,8 +142,6 @@ final class UndoSteps {
             entry.changes.add(change);
             permit(change, entry, redo);
             if (entry.uncertain) {
-                change.hidden.addAll(entry.edit.touched);
-                change.hidden.removeAll(change.before.changes(after));
                 all().forEach(other -> other.disturbed.addAll(entry.edit.touched));
             }
         }
@@ -204,6 +202,7 @@ final class UndoSteps {
         change.moves.addAll(edit.moves);
         change.parts.addAll(edit.parts);
         change.decides |= edit.decides;
+        change.decidedAfter = edit.decides ? Math.min(change.decidedAfter, edit.seen) : change.decidedAfter;
         change.revertsRestore |= entry.isRestore;
     }
 }
