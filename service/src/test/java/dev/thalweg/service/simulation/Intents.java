@@ -165,10 +165,15 @@ final class Intents {
                 part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
     }
 
-    /* A transaction can put a forbidden item into a card and remove that. The service checks it when it comes back. */
-    private static boolean hidesForbidden(Change transaction, Change later) {
-        return !Collections.disjoint(transaction.context, later.adds) && transaction.touched.stream().anyMatch(
-                name -> Oracle.isForbidden(name) && !transaction.before.has(name) && !transaction.after.has(name));
+    /*
+     * A transaction can put a forbidden item into a card and remove that, and a new card can arrive in a removed column.
+     * The service checks such an item when an edit would show it.
+     */
+    private boolean hidesForbidden(Change earlier, Change later) {
+        boolean inNewCard = earlier.context.stream().filter(View::isCard).map(oracle::item)
+                .anyMatch(card -> card != null && !card.arrived);
+        return !Collections.disjoint(earlier.context, later.adds) && earlier.touched.stream().anyMatch(name -> Oracle
+                .isForbidden(name) && !earlier.before.has(name) && (inNewCard || !earlier.after.has(name)));
     }
 
     /* A later change may need a rejected one if it concerns the same items. All others must stay. */
