@@ -44,15 +44,15 @@ final class Order {
     }
 
     /*
-     * Until a deferred edit is rebased, its page can show two items on the wrong sides of each other. No order can keep a new
-     * item between these. It must stay behind its left neighbour.
+     * Until a deferred edit is rebased, its page can show its item too far to the left. A new item must stay behind its left
+     * neighbour, but the misplaced one may pass it when it goes to its place.
      */
     private boolean isContradicted(View view, int added, int other) {
         String name = view.entries.get(other).name();
         return other > added
                 ? view.entries.subList(0, added).stream().anyMatch(left -> seen.contains(new Pair(name, left.name()))
                         || returned.contains(left.name()) && !seen.contains(new Pair(left.name(), name)))
-                : other < added - 1 && view.entries.subList(added + 1, view.entries.size()).stream()
+                : other < added - 1 && view.entries.subList(other + 1, view.entries.size()).stream()
                         .anyMatch(right -> seen.contains(new Pair(right.name(), name)));
     }
 }
