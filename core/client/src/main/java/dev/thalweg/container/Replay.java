@@ -40,6 +40,10 @@ final class Replay {
             rebuilt |= advance(batch.at);
             current.restore(batch);
         }
+        if (!copy.rejected.isEmpty()) {
+            Withdrawing.repeat(current.container, copy.rejected);
+            rebuilt = true;
+        }
         rebuilt |= advance(copy.end());
         if (rebuilt || !current.copy.unsent.isEmpty()) {
             rebase();

@@ -412,8 +412,8 @@ final class Submissions implements BatchOrder {
         int keys = typing.together(batches);
         for (int next = 0; next < batches.size();) {
             boolean typed = next == 0 && keys > 1;
-            List<PendingBatch> parts = new ArrayList<>();
-            List<PendingOp> operations = new ArrayList<>();
+            List<PendingBatch> parts = new ArrayList<>(1);
+            List<PendingOp> operations = new ArrayList<>(1);
             String id = batches.get(next).batchId;
             int bytes = 0;
             do {

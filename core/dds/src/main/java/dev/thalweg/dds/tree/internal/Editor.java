@@ -255,7 +255,7 @@ public final class Editor {
     private void keepLastSteps() {
         Map<@Nullable Object, Step> last = new LinkedHashMap<>();
         for (Step step : draft.steps) {
-            last.put(step.kind == Step.SET ? step.target : step.node, step);
+            last.put(step.subject(), step);
         }
         draft.steps.clear();
         draft.steps.addAll(last.values());

@@ -32,4 +32,10 @@ final class Step {
         this.name = name;
         id = name.id;
     }
+
+    /** Returns the slot whose content it decides, or the node whose place it does. */
+    @Nullable
+    Object subject() {
+        return kind == SET ? target : node;
+    }
 }
