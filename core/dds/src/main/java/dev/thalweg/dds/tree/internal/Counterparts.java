@@ -78,7 +78,7 @@ final class Counterparts {
         return changed;
     }
 
-    static List<Step> steps(Commit commit) {
+    private static List<Step> steps(Commit commit) {
         List<Step> steps = new ArrayList<>();
         commit.changes.forEach(change -> steps.addAll(change.steps));
         return steps;

@@ -43,9 +43,9 @@ final class Duplicates {
         }
     }
 
-    /** Called when another client has sent a stored undo. What it has left out has a copy, which can be anywhere. */
-    void sentAs(Commit undo, Commit sent) {
-        if (forest.root.node != null && Counterparts.steps(sent).size() < Counterparts.steps(undo).size()) {
+    /** Called for a stored commit that refers to removed nodes. Their copies can be in the state that it was stored for. */
+    void restored() {
+        if (forest.root.node != null) {
             arrived.add(forest.root.node);
             due = true;
         }

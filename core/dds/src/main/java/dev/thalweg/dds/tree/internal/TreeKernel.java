@@ -387,6 +387,9 @@ public final class TreeKernel
         }
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
+        if (operation.has("refreshers")) {
+            duplicates.restored();
+        }
         noteUndo(commit);
         addPending(commit);
         host().received();
@@ -643,8 +646,6 @@ public final class TreeKernel
             if (own == null) {
                 host().applied(commit, context.clientId());
                 duplicates.received(commit);
-            } else if (local && own.undoesSequenced()) {
-                duplicates.sentAs(own, commit);
             }
             timeline.receive(commit, context.sequenceNumber());
             repetition.keep();
