@@ -81,8 +81,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     /** Records how to undo an operation of the application. */
     abstract PendingEdit record(O operation);
 
-    /** Processes a remote operation. */
-    abstract void remote(O operation);
+    /** Processes a remote operation. The revertibles of strings, matrices and trees follow these by themselves. */
+    void remote(O operation) {}
 
     /**
      * Returns whether an operation of a restore can be recorded like one that this client makes now. Pending operations

@@ -1,7 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ final class Counterparts {
     boolean apply() {
         Set<Node> edited = new HashSet<>();
         for (Commit commit : timeline.pending) {
-            for (Step step : commit.undoesSequenced() ? List.<Step>of() : steps(commit)) {
+            for (Step step : commit.undoesSequenced() ? List.<Step>of() : commit.steps()) {
                 for (Node node = step.target == null ? step.node : step.target.owner; node != null
                         && counterpart(node) == null && edited.add(node);) {
                     node = node.above();
@@ -52,7 +51,7 @@ final class Counterparts {
         }
         for (Commit commit : timeline.pending) {
             boolean repeated = commit.undoesSequenced() && restores.haveReverted(commit.undoes, commit.restores);
-            for (Step step : commit.undoesSequenced() ? steps(commit) : List.<Step>of()) {
+            for (Step step : commit.undoesSequenced() ? commit.steps() : List.<Step>of()) {
                 Node node = step.node;
                 if (node == null || step.target == null || !node.exists() || forest.inDocument(node)) {
                     continue;
@@ -67,7 +66,7 @@ final class Counterparts {
             }
         }
         for (Commit commit : timeline.pending) {
-            for (Step step : steps(commit)) {
+            for (Step step : commit.steps()) {
                 Node top = commit.undoes > 0 || step.target == null ? null : step.target.owner.climb(null, false);
                 if (dropped.contains(top)) {
                     kept.add(counterpart(top));
@@ -76,12 +75,6 @@ final class Counterparts {
         }
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         return changed;
-    }
-
-    private static List<Step> steps(Commit commit) {
-        List<Step> steps = new ArrayList<>();
-        commit.changes.forEach(change -> steps.addAll(change.steps));
-        return steps;
     }
 
     private boolean containsDuplicate(Node top) {
@@ -182,20 +175,9 @@ final class Counterparts {
             found = other.child(slot.key);
         } else if (parent != null && other != null && parent.size() == other.size()) {
             found = other.element(node.index());
-            found = isUnchanged(node, found) ? found : null;
+            found = Contents.toTypedJson(node).equals(Contents.toTypedJson(found)) ? found : null;
         }
         nodes.put(node, found != null && found.type().equals(node.type()) ? found : null);
         return nodes.get(node);
-    }
-
-    private static boolean isUnchanged(Node node, Node other) {
-        List<Node> children = node.children();
-        List<Node> others = other.children();
-        boolean same = node.type().equals(other.type()) && Objects.equals(node.value(), other.value())
-                && Objects.equals(node.key(), other.key()) && children.size() == others.size();
-        for (int i = 0; same && i < children.size(); i++) {
-            same = isUnchanged(children.get(i), others.get(i));
-        }
-        return same;
     }
 }

@@ -38,8 +38,11 @@ final class Duplicates {
 
     /** Called for each commit of another client. */
     void received(Commit commit) {
-        if (isNeeded()) {
-            addPlaced(commit);
+        for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
+            due |= step.target != null && !timeline.pending.isEmpty();
+            if (step.node != null && step.target != null && step.node.value() == null) {
+                arrived.add(step.node);
+            }
         }
     }
 
@@ -92,17 +95,6 @@ final class Duplicates {
             }
         }
         return found;
-    }
-
-    private void addPlaced(Commit commit) {
-        for (Change change : commit.changes) {
-            for (Step step : change.steps) {
-                due |= step.target != null && !timeline.pending.isEmpty();
-                if (step.node != null && step.target != null && step.node.value() == null) {
-                    arrived.add(step.node);
-                }
-            }
-        }
     }
 
     /** Visits the nodes with identifiers from the top downwards. */
