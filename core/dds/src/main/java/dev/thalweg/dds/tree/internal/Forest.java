@@ -166,6 +166,7 @@ final class Forest {
             // The anchor is missing if another client has sent the commit that makes it in a form without it.
             Cell anchor = created.anchor();
             cell.owner.cells().insert(anchor == null || Node.isGone(anchor) ? null : anchor, cell);
+            cell.order = created.name().revision.order;
             set(cell, null, created.name());
             log.add(created, null, null);
         }
