@@ -223,6 +223,19 @@ class RejectionRunTest {
                 .isEqualTo(get(next.container(), SharedTree.TYPE).snapshot());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30})
+    void theElementsOfOneEditOnBothSidesOfARejectedOneKeepTheirOrder(int edits) {
+        TreeNode list = list(author.container);
+        offline(author.container, edits, i -> list.tree().transaction(() -> {
+            list.insert(0, items(i == 2 ? "left" : "forbidden"));
+            if (i == 2) {
+                list.insert(2, items("right"));
+            }
+        }));
+        assertThat(list.tree().snapshot()).isEqualTo(JsonArray.ofStrings(List.of("left", "right")));
+    }
+
     private TreeNode list(Container container) {
         SharedTree tree = get(container, SharedTree.TYPE);
         offline(container, 1, i -> tree.initialize(

@@ -60,7 +60,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
             for (Change.NewCell created : change.cells) {
                 Cell anchor = created.anchor();
                 if (anchors.containsKey(anchor)) {
-                    while (anchor != null && anchor.block == null) {
+                    while (anchor != null && anchor.block == null && !creates(change, anchor)) {
                         anchor = previous.get(anchor);
                     }
                     anchors.put(created.anchor(), anchor);
@@ -80,6 +80,15 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
             }
         }
         return commit.refusal != null || commit.reverts != null && commit.reverts.rolledBack ? null : operation;
+    }
+
+    private static boolean creates(Change change, Cell cell) {
+        for (Change.NewCell created : change.cells) {
+            if (created.cell() == cell) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
