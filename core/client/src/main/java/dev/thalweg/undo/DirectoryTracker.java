@@ -1,6 +1,5 @@
 package dev.thalweg.undo;
 
-import java.util.function.Consumer;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.DirectoryOperation;
@@ -14,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package dev.thalweg.undo;
 
-import java.util.function.Function;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**

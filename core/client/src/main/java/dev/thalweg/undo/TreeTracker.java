@@ -1,12 +1,12 @@
 package dev.thalweg.undo;
 
-import java.util.function.Consumer;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.platform.Subscription;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package dev.thalweg.dds.map;
 
-import java.util.ArrayList;
-import java.util.ArrayDeque;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
@@ -15,6 +13,8 @@ import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.thalweg.dds.sequence.internal;
 
-import dev.thalweg.dds.internal.Restores;
-import java.util.ArrayList;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,8 @@ public final class Copies {
             return key == null ? name(tombstone.original, limit, before)
                     : new Original((int) (key >> 32), (int) (long) key, -1, null);
         }
-        int distance = before + (stored ? sequence.window.get(sequence.window.size() - 1).order + 1 - removal.order : 0);
+        int distance = before
+                + (stored ? sequence.window.get(sequence.window.size() - 1).order + 1 - removal.order : 0);
         Iterator<Stamp> older = sequence.pending.descendingIterator();
         for (Stamp each = null; each != removal && older.hasNext();) {
             each = older.next();
@@ -312,7 +313,8 @@ public final class Copies {
         }
         // The edits of this client that were sequenced while the restore was on its way count, too.
         List<Stamp> own = new ArrayList<>(inserts ? sequence.pending : List.of());
-        for (int i = sequence.window.size() - 1; inserts && i >= 0 && sequence.window.get(i).sequenceNumber > restore.to; i--) {
+        for (int i = sequence.window.size() - 1; inserts && i >= 0
+                && sequence.window.get(i).sequenceNumber > restore.to; i--) {
             if (sequence.window.get(i).sender == sequence.self && !sequence.window.get(i).undoes) {
                 own.add(sequence.window.get(i));
             }

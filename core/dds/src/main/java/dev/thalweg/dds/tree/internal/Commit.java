@@ -1,8 +1,8 @@
 package dev.thalweg.dds.tree.internal;
 
-import java.util.ArrayList;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -103,8 +103,10 @@ final class Counterparts {
                 for (int i = 0; i < change.steps.size(); i++) {
                     Step step = change.steps.get(i);
                     Name name = emptied.remove(step.target);
-                    if (name != null && step.target instanceof Cell cell
-                            && duplicates.beforeCopies(cell, name, commit.revision) instanceof Change.NewCell created) {
+                    Cell cell = step.target instanceof Cell target ? target : null;
+                    Change.NewCell created = name == null || cell == null ? null
+                            : duplicates.beforeCopies(cell, name, commit.revision);
+                    if (cell != null && created != null) {
                         change.cells.add(created);
                         forest.create(created, log);
                         cells.put(cell, created.cell());
