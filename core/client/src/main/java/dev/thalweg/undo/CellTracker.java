@@ -32,6 +32,11 @@ final class CellTracker extends KeyedTracker<CellOperation> {
     }
 
     @Override
+    void untracked(CellOperation operation) {
+        untracked(VALUE, value(operation));
+    }
+
+    @Override
     @Nullable
     JsonValue read(String location) {
         return cell.get();

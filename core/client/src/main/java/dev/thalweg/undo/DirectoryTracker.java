@@ -79,6 +79,15 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     }
 
     @Override
+    void untracked(DirectoryOperation operation) {
+        if (deletions.isEmpty() && operation instanceof DirectoryOperation.Set set) {
+            untracked(location(set.path(), set.key()), set.value());
+        } else if (deletions.isEmpty() && operation instanceof DirectoryOperation.Delete delete) {
+            untracked(location(delete.path(), delete.key()), null);
+        }
+    }
+
+    @Override
     void remote(DirectoryOperation operation) {
         boolean deleted = false;
         boolean restored = false;

@@ -167,14 +167,18 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         }
         localClient = clientId;
         PendingEdit oldest = oldest();
-        // Operations that were submitted before the channel was tracked are acknowledged as well.
         if (oldest != null && oldest.current == operation) {
             pendingEdits.removeFirst();
             oldest.done = true;
             forgetDoneReverts();
             oldest.completed();
+        } else {
+            untracked(operation);
         }
     }
+
+    /** Called when an operation is acknowledged that was pending before the channel was tracked, as after a reload. */
+    void untracked(O operation) {}
 
     /** Called after each remote operation, which may have blocked steps. */
     final void received() {

@@ -18,6 +18,9 @@ final class WriteHistory {
     String lastRemoteClient = "";
     /** Whether the last local operation was an undo or a repair. */
     boolean restoredByUndo;
+    /** The first write while it is pending, if it was made before the channel was tracked. */
+    @Nullable
+    Write untracked;
 
     /** A write. Writes are compared by identity, because their values may be equal. */
     static final class Write {
