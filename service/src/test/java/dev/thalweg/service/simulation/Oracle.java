@@ -19,9 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -431,17 +433,22 @@ final class Oracle {
             // A move to a deleted place may be what has removed an item, and then its removal is still to come.
             // The same holds for the removal of its card.
             Map<String, Change> removals = new HashMap<>();
-            gone.forEach(entry -> ordered.stream().filter(change -> before.lineage(entry).stream()
-                    .anyMatch(name -> !after.has(name) && change.removes.contains(name))).findFirst()
+            gone.forEach(entry -> cause(ordered, before.lineage(entry), after, change -> change.removes)
                     .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
                     .ifPresent(change -> removals.put(entry.name(), change)));
             removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.
             Map<String, Change> causes = new HashMap<>();
-            come.forEach(entry -> ordered.stream().filter(change -> after.lineage(entry).stream()
-                    .anyMatch(name -> !before.has(name) && change.adds.contains(name))).findFirst()
+            come.forEach(entry -> cause(ordered, after.lineage(entry), before, change -> change.adds)
                     .ifPresent(change -> causes.put(entry.name(), change)));
             causes.forEach((name, change) -> change.adds.remove(name));
+        }
+
+        /* Returns the first change that accounts for the outermost of some items that a view lacks. */
+        private static Optional<Change> cause(List<Change> changes, List<String> lineage, View view,
+                Function<Change, Set<String>> names) {
+            return lineage.reversed().stream().filter(name -> !view.has(name))
+                    .flatMap(name -> changes.stream().filter(change -> names.apply(change).contains(name))).findFirst();
         }
     }
 

@@ -60,6 +60,10 @@ final class UndoSteps {
     void edited(Change change) {
         Entry entry = new Entry(change);
         entry.uncertain = change.before.entries.equals(change.after.entries);
+        // The user has also seen the pending edits from the store, which may yet yield to earlier operations.
+        for (Change left : change.followsPending && tab.device != null ? tab.device.left : List.<Change>of()) {
+            entry.disturbed.addAll(tab.intents.concurrent(left.seen));
+        }
         done.add(entry);
         if (done.size() > KEPT) {
             done.get(done.size() - KEPT).uncertain = true;
