@@ -41,12 +41,19 @@ final class IncomingRestores {
     boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
-            SharedObject<?, ?> object = edited(channel);
-            if (object != null) {
-                changed |= ChannelDriver.restores(object).reconciliation.getAsBoolean();
-                report(channel, object);
-            }
+            changed |= reconcile(channel);
         }
+        return changed;
+    }
+
+    /** Does the same in one channel. */
+    boolean reconcile(Channel channel) {
+        SharedObject<?, ?> object = edited(channel);
+        if (object == null) {
+            return false;
+        }
+        boolean changed = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+        report(channel, object);
         return changed;
     }
 

@@ -294,8 +294,15 @@ final class Replacing implements PendingOp.Owner {
             return List.of(operation);
         }
         // A channel that the same batch creates is missing so far.
+        boolean first = !unchanged.containsKey(edit.owner());
         boolean same = unchanged.computeIfAbsent(edit.owner(), channel -> channel.attachedAt() < 0
                 && container.stores.resolve(channel.path()) == null || isUnchanged(container, channel));
+        if (first && same && !rebased) {
+            // None of its edits has arrived, so an undo can be dropped whose content another client has brought back.
+            previous.inbound.withDelayedTasks(() -> {
+                var unused = previous.restores.reconcile(edit.owner());
+            });
+        }
         return same && !rebased ? previous.submissions.collect(() -> edit.owner().resubmit(edit)) : List.of(operation);
     }
 

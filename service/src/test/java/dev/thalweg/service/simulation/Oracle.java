@@ -408,9 +408,8 @@ final class Oracle {
 
         void checkDouble(String name) {
             Item item = items.get(name);
-            excuse(Excuse.DOUBLE,
-                    item != null && (item.replacedAt > 0 || item.lastPoint >= 0 && kept.mayLack(item.lastPoint)),
-                    NOTHING_DOUBLES, () -> "the document has twice " + name);
+            excuse(Excuse.DOUBLE, item != null && item.replacedAt > 0 && !View.isCard(name), NOTHING_DOUBLES,
+                    () -> "the document has twice " + name);
         }
 
         private void checkCells(Item line) {
