@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the container of a {@link StoredCopy}, without the service. */
@@ -171,7 +173,9 @@ final class Replay {
                 break;
             }
         }
-        Map<String, Integer> sequenced = countOperations(stopped, end);
+        Map<String, Integer> sequenced = new HashMap<>();
+        forEachOperation(stopped, end,
+                (envelope, at) -> sequenced.merge(StoredOperation.path(envelope), 1, Integer::sum));
         List<StoredBatch> conflicting = Outbox.part(all, first, after);
         for (StoredBatch batch : conflicting) {
             for (StoredOperation operation : batch.operations) {
@@ -187,24 +191,23 @@ final class Replay {
         current.copy = stopped.copy;
         ConflictingBatches conflict = new ConflictingBatches(current, conflicting, Outbox.part(all, after, all.size()),
                 sequenced);
+        forEachOperation(stopped, end, conflict::sequenced);
         advance(end);
         conflict.restoreLater(conflict.needsComparison() ? load(before, all, first) : null);
     }
 
-    /* Returns the number of operations for each path in the messages from a conflict to a sequence number. */
-    private Map<String, Integer> countOperations(StoredBatches stopped, int end) throws ProtocolException {
-        List<MessageDecoder.Envelope> envelopes = new ArrayList<>(stopped.conflictingEnvelopes);
+    /* Passes on the operations from a conflict to a sequence number, each with that of its message. */
+    private void forEachOperation(StoredBatches stopped, int end, BiConsumer<JsonValue, Integer> reader)
+            throws ProtocolException {
+        stopped.conflictingEnvelopes.forEach(envelope -> reader.accept(envelope.value(), stopped.conflictAt));
         ChunkReassembler chunks = new ChunkReassembler();
         for (int next = stopped.conflictAt + 1; next <= end; next++) {
             SequencedMessage message = Objects.requireNonNull(copy.message(next));
             if (message.type() == MessageType.OP
                     && MessageDecoder.decode(message, "", chunks) instanceof MessageDecoder.Content.Envelopes content) {
-                envelopes.addAll(content.envelopes());
+                content.envelopes().forEach(envelope -> reader.accept(envelope.value(), message.sequenceNumber()));
             }
         }
-        Map<String, Integer> counts = new HashMap<>();
-        envelopes.forEach(envelope -> counts.merge(StoredOperation.path(envelope.value()), 1, Integer::sum));
-        return counts;
     }
 
     private StoredBatches load(int sequenceNumber, List<StoredBatch> batches, int count) throws ProtocolException {
