@@ -166,14 +166,15 @@ final class Intents {
     }
 
     /*
-     * A transaction can put a forbidden item into a card and remove that, and a new card can arrive in a removed column.
-     * The service checks such an item when an edit would show it.
+     * A transaction can put a forbidden item into a card and remove that, a new card can arrive in a removed column, and a
+     * value in a removed row. Rules have no path for such an item, so they check it when an edit would show it.
      */
     private boolean hidesForbidden(Change earlier, Change later) {
-        boolean inNewCard = earlier.context.stream().filter(View::isCard).map(oracle::item)
-                .anyMatch(card -> card != null && !card.arrived);
-        return !Collections.disjoint(earlier.context, later.adds) && earlier.touched.stream().anyMatch(name -> Oracle
-                .isForbidden(name) && !earlier.before.has(name) && (inNewCard || !earlier.after.has(name)));
+        boolean unplaced = earlier.parts.contains(Board.MATRIX) || earlier.context.stream().filter(View::isCard)
+                .map(oracle::item).anyMatch(card -> card != null && !card.arrived);
+        return !Collections.disjoint(earlier.context, later.adds) && earlier.touched.stream()
+                .filter(name -> Oracle.isForbidden(name) && !earlier.before.has(name))
+                .anyMatch(name -> !earlier.after.has(name) || unplaced && !earlier.tab.intents.rejected.contains(name));
     }
 
     /* A later change may need a rejected one if it concerns the same items. All others must stay. */

@@ -400,10 +400,20 @@ final class Oracle {
                         .filter(inner -> inner != null && item.name.equals(inner.movedWith))
                         .forEach(inner -> inner.dropped = true);
             }
+            if (!item.arrived && entry.isValue() && !before.has(entry.parent())) {
+                // Of two writes to a removed card that a move brings back, the later one wins as usual.
+                items.values().stream().filter(other -> other.movedWith != null && other.places.contains(entry.place()))
+                        .forEach(other -> other.dropped |= firstOperationWith(other) < firstOperationWith(item));
+            }
             item.arrived = true;
             item.arrivedAt = number;
             item.sender = author.tab();
             item.lostBy = null;
+        }
+
+        private int firstOperationWith(Item item) {
+            return operations.keySet().stream().filter(each -> operations.get(each).touched.contains(item.name))
+                    .findFirst().orElse(number);
         }
 
         void checkDouble(String name) {

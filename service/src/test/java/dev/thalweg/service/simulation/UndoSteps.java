@@ -102,6 +102,9 @@ final class UndoSteps {
             return;
         }
         all().forEach(entry -> entry.uncertain |= entry.isRestore);
+        // A restore that can no longer be redone is missing from the views of the later steps.
+        undone.stream().filter(entry -> entry.isRestore)
+                .forEach(restore -> undone.forEach(entry -> entry.disturbed.addAll(restore.edit.touched)));
         if (author.restore() != null) {
             Change restore = new Change(tab, tab.container, oracle.at(number - 1), number);
             restore.touched.addAll(oracle.touched(number - 1, number, (same, any) -> true));
