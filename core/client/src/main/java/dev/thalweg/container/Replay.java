@@ -150,17 +150,13 @@ final class Replay {
     private void resolve(int limit) throws ProtocolException {
         StoredBatches stopped = current;
         int before = stopped.conflictAt - 1;
-        List<StoredBatch> all = stopped.rebase(before, before);
+        List<StoredBatch> all = withoutLeftOut(stopped, before);
         stopped.container.dispose();
         int first = 0;
         while (first < all.size() && !StoredBatch.contains(stopped.conflicting, all.get(first).id)) {
             first++;
         }
         int after = skip(all, first, stopped.conflicting);
-        // The other client has left out the earlier batches of the same origin, because they were rejected.
-        while (first > 0 && StoredBatch.distance(all.get(first - 1).id, stopped.conflicting.batchId()) > 0) {
-            all.get(--first).operations.forEach(operation -> stopped.copy.addUnsent(operation, LEFT_OUT));
-        }
         int end = stopped.conflictAt;
         // A client sends all its batches at once. Taking them together saves loading the document for each.
         for (int next = end + 1; next <= limit && Objects.equals(sender(next), sender(end)); next++) {
@@ -194,6 +190,30 @@ final class Replay {
         forEachOperation(stopped, end, conflict::sequenced);
         advance(end);
         conflict.restoreLater(conflict.needsComparison() ? load(before, all, first) : null);
+    }
+
+    /*
+     * Returns the batches for the state before a conflict. The other client has left out the earlier ones of the same
+     * origin, because they were rejected, so the later ones must do without them here as well.
+     */
+    private List<StoredBatch> withoutLeftOut(StoredBatches stopped, int before) throws ProtocolException {
+        List<StoredBatch> all = stopped.rebase(before, before);
+        List<String> ids = new ArrayList<>();
+        all.forEach(batch -> ids.add(batch.id));
+        ids.removeIf(id -> StoredBatch.distance(id, stopped.conflicting.batchId()) <= 0);
+        if (ids.isEmpty()) {
+            return all;
+        }
+        StoredBatches rest = load(before, all, all.size());
+        Withdrawing.repeat(rest.container, ids);
+        rest.container.dispose();
+        for (StoredBatch batch : all) {
+            if (rest.copy.indexOf(batch.id) < 0) {
+                batch.operations.forEach(operation -> stopped.copy.addUnsent(operation, LEFT_OUT));
+            }
+        }
+        stopped.copy.addUnsent(rest.copy.unsent);
+        return rest.copy.batches;
     }
 
     /* Passes on the operations from a conflict to a sequence number, each with that of its message. */
