@@ -58,6 +58,8 @@ final class Replacing implements PendingOp.Owner {
     private final Map<String, PendingOp.Edit> yielding = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
     private boolean rebased;
+    /* The sequence number of the new container when edits were taken last. */
+    private int takenAt;
     private @Nullable Container next;
     private @Nullable Subscription events;
     private @Nullable Subscription forwarding;
@@ -240,6 +242,7 @@ final class Replacing implements PendingOp.Owner {
         unchanged.forEach((channel, applied) -> expected.put(channel,
                 applied ? PositionalKernel.comparable(Objects.requireNonNull(channel.object())) : null));
         rebased = true;
+        takenAt = container.sequenceNumber();
         if (container.dirty()) {
             container.inbound.resubmit();
         }
@@ -309,7 +312,9 @@ final class Replacing implements PendingOp.Owner {
     /* An edit that the service has stored has changed the channel, so it is not applied twice. */
     private boolean isUnchanged(Container container, Channel channel) {
         Channel loaded = container.stores.resolve(channel.path());
-        SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null ? null : loaded.object();
+        // A removal that was taken hides what others have written there since, and its undo would lack that.
+        SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null
+                || expected.containsKey(channel) && loaded.remoteAt() > takenAt ? null : loaded.object();
         SharedObject<?, ?> before = channel.quarantine() != null ? null : channel.object();
         // After a restore, operations may name edits that the service has lost.
         return now != null && before != null && (!restored || channel.attachedAt() < 0)
