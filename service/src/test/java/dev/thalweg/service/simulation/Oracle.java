@@ -81,6 +81,8 @@ final class Oracle {
         int insertedAfter;
         /** The last restore, or undo of it, that may have replaced it because the log was deleted, or 0. */
         int replacedAt;
+        /** The last operation with which an undo may have cleared its cell, also in a removed row or column. */
+        int overwrittenAt;
         boolean collectable;
         /** The card with which its owner has moved it, or null. */
         String movedWith;
@@ -257,7 +259,12 @@ final class Oracle {
         Restore restore = author.restore();
         List<Change> changes = restore == null ? author.tab().intents.sendable() : List.of();
         Set<String> intended = new HashSet<>();
-        changes.forEach(change -> intended.addAll(change.touched));
+        for (Change change : changes) {
+            intended.addAll(change.touched);
+            change.removes.stream().map(items::get).filter(item -> item != null && change.reverts)
+                    .filter(item -> change.writes.containsAll(item.places))
+                    .forEach(item -> item.overwrittenAt = number);
+        }
         if (changes.stream().anyMatch(change -> change.revertsRestore)) {
             items.values().stream().filter(item -> item.replacedAt > 0).forEach(item -> item.replacedAt = number);
         }
@@ -428,6 +435,7 @@ final class Oracle {
                 if (cell.isValue() && cell.place().contains(line.name) && !after.has(cell.name())
                         && cell.owners().stream().allMatch(after::has) && after.valueAt(cell.place()) == null
                         && items.get(cell.name()).lastPoint == line.lastPoint
+                        && items.get(cell.name()).overwrittenAt <= line.lastPoint + 1
                         && !any((change, name) -> change.removes.contains(name) && change.writes.contains(cell.place()),
                                 List.of(cell.name()))) {
                     report(new Violation(NOTHING_VANISHES, "a line is back without a cell; " + cell));
