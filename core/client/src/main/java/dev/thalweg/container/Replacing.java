@@ -156,7 +156,7 @@ final class Replacing implements PendingOp.Owner {
             if (!container.dirty()) {
                 previous.flush();
                 if (!rebased) {
-                    previous.restores.followCopies();
+                    prepare(container);
                 }
                 send(container, previous.submissions.take());
             }
@@ -168,6 +168,27 @@ final class Replacing implements PendingOp.Owner {
                 // The document was locked meanwhile. The edits return to the application, which would wait otherwise.
                 container.dispose();
             }
+        }
+    }
+
+    /* Adapts the pending edits to the last state of the previous container. */
+    private void prepare(Container container) {
+        previous.restores.followCopies();
+        previous.inbound.withDelayedTasks(() -> {
+            for (Channel channel : previous.stores.channels()) {
+                // If no edit has arrived, an undo can be dropped whose content another client has brought back. And a
+                // store is about to forget which writes are concurrent to an undo in a map.
+                if (channel.pendingCount() > 0 && (ChannelDriver.positional(channel.object()) != null
+                        ? isUnchanged(container, channel)
+                        : previous.store != null && channel.object() instanceof SharedMap)) {
+                    var unused = previous.restores.reconcile(channel);
+                }
+            }
+        });
+        previous.flush();
+        if (previous.store != null) {
+            // Further edits build on the new form.
+            previous.store.withdrawn(List.of(), false);
         }
     }
 
@@ -297,15 +318,8 @@ final class Replacing implements PendingOp.Owner {
             return List.of(operation);
         }
         // A channel that the same batch creates is missing so far.
-        boolean first = !unchanged.containsKey(edit.owner());
         boolean same = unchanged.computeIfAbsent(edit.owner(), channel -> channel.attachedAt() < 0
                 && container.stores.resolve(channel.path()) == null || isUnchanged(container, channel));
-        if (first && same && !rebased) {
-            // None of its edits has arrived, so an undo can be dropped whose content another client has brought back.
-            previous.inbound.withDelayedTasks(() -> {
-                var unused = previous.restores.reconcile(edit.owner());
-            });
-        }
         return same && !rebased ? previous.submissions.collect(() -> edit.owner().resubmit(edit)) : List.of(operation);
     }
 
