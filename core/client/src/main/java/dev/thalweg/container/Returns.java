@@ -61,6 +61,8 @@ final class Returns {
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
         boolean rejections;
+        /* The last message whose deletions it can take. */
+        int until = Integer.MAX_VALUE;
         /* Whether an operation was acknowledged since it began, or since the last restore. */
         boolean acknowledged;
 
@@ -165,13 +167,18 @@ final class Returns {
         if (keeping == null) {
             return;
         }
-        if (run != null && run.newest >= container.submissions.latest()) {
+        if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
             run.add(edit, missing);
             return;
         }
         Run begun = new Run(keeping.capture(before), container.submissions.latest());
         begun.add(edit, missing);
+        Run previous = run;
         end();
+        if (previous != null && previous.state.unsent.size() < previous.missing.size()) {
+            // This message may have brought back a place, which the state before it does not show.
+            begun.until = container.sequenceNumber();
+        }
         run = begun;
         keeping.began(begun.state);
     }
