@@ -352,7 +352,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         WriteHistory history = histories.get(location);
         if (history != null) {
             history.untracked = null;
-            if (!history.lastRemoteClient.isEmpty()) {
+            if (history.displaced) {
                 history.addRemote(new Write(value, null, null));
             }
         }

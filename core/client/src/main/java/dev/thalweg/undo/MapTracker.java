@@ -4,6 +4,7 @@ import dev.thalweg.dds.map.MapOperation;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,14 @@ final class MapTracker extends KeyedTracker<MapOperation> {
             case MapOperation.Set set -> untracked(set.key(), set.value());
             case MapOperation.Delete delete -> untracked(delete.key(), null);
             case MapOperation.Clear clear -> locations().forEach(key -> untracked(key, null));
+        }
+    }
+
+    @Override
+    void untrackedWithdrawn(Object operation) {
+        for (String key : operation instanceof MapOperation.Set set ? List.of(set.key())
+                : operation instanceof MapOperation.Delete delete ? List.of(delete.key()) : locations()) {
+            remote(key, restores.sequenced.apply(key));
         }
     }
 

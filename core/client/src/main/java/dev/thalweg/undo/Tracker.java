@@ -180,6 +180,9 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     /** Called when an operation is acknowledged that was pending before the channel was tracked, as after a reload. */
     void untracked(O operation) {}
 
+    /** Called when such an operation is withdrawn instead. */
+    void untrackedWithdrawn(Object operation) {}
+
     /** Called after each remote operation, which may have blocked steps. */
     final void received() {
         if (restores.latest() != null) {
@@ -231,8 +234,10 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         manager.withdrawing.add(this);
         List<Object> reverting = new ArrayList<>();
         Part part = null;
+        boolean tracked = false;
         for (PendingEdit edit : pendingEdits) {
             if (edit.current == operation && !edit.done) {
+                tracked = true;
                 edit.withdrawing = true;
                 edit.withdrawing();
                 part = edit.part;
@@ -242,6 +247,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         }
         if (part != null) {
             part.withdrawn = true;
+        } else if (!tracked) {
+            untrackedWithdrawn(operation);
         }
         return reverting;
     }

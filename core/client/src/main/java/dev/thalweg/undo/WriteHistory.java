@@ -21,6 +21,8 @@ final class WriteHistory {
     /** The first write while it is pending, if it was made before the channel was tracked. */
     @Nullable
     Write untracked;
+    /** Whether another write has taken the place of the first one. */
+    boolean displaced;
 
     /** A write. Writes are compared by identity, because their values may be equal. */
     static final class Write {
@@ -64,6 +66,7 @@ final class WriteHistory {
 
     /** Adds a remote write: on top, or below this client's pending writes if there are any. */
     void addRemote(Write theirs) {
+        displaced = true;
         if (top.operation == null) {
             top = theirs;
         } else {

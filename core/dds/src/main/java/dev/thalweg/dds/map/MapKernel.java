@@ -77,6 +77,11 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         return values.get(key);
     }
 
+    @Nullable
+    JsonValue sequencedValue(String key) {
+        return values.sequenced().get(key);
+    }
+
     int size() {
         return values.size();
     }
