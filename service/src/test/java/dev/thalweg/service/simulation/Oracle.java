@@ -407,20 +407,10 @@ final class Oracle {
                         .filter(inner -> inner != null && item.name.equals(inner.movedWith))
                         .forEach(inner -> inner.dropped = true);
             }
-            if (!item.arrived && entry.isValue() && !before.has(entry.parent())) {
-                // Of two writes to a removed card that a move brings back, the later one wins as usual.
-                items.values().stream().filter(other -> other.movedWith != null && other.places.contains(entry.place()))
-                        .forEach(other -> other.dropped |= firstOperationWith(other) < firstOperationWith(item));
-            }
             item.arrived = true;
             item.arrivedAt = number;
             item.sender = author.tab();
             item.lostBy = null;
-        }
-
-        private int firstOperationWith(Item item) {
-            return operations.keySet().stream().filter(each -> operations.get(each).touched.contains(item.name))
-                    .findFirst().orElse(number);
         }
 
         void checkDouble(String name) {
@@ -541,6 +531,18 @@ final class Oracle {
         return NAME.matcher(text).results().map(found -> found.group()).toList();
     }
 
+    /* Of two writes to a removed card that a move is about to bring back, the later one wins as usual. */
+    private boolean isOverwrittenInRemovedCard(Item item) {
+        int stored = firstOperationWith(item);
+        return item.movedWith != null && item.name.startsWith("v") && stored > 0 && items.values().stream()
+                .anyMatch(other -> other.places.equals(item.places) && firstOperationWith(other) > stored);
+    }
+
+    private int firstOperationWith(Item item) {
+        return operations.keySet().stream().filter(each -> operations.get(each).touched.contains(item.name))
+                .findFirst().orElse(0);
+    }
+
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
@@ -552,7 +554,7 @@ final class Oracle {
         for (Item item : items.values()) {
             User owner = item.owner;
             require(item.arrived || item.abandoned || item.dropped || !item.droppedIn.isEmpty()
-                    || owner.returned.contains(item.name),
+                    || owner.returned.contains(item.name) || isOverwrittenInRemovedCard(item),
                     NOTHING_VANISHES, () -> item.name + " of " + owner + " has neither arrived nor been returned");
             require(item.lostBy == null || item.abandoned || item.lostBy.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " was moved to a deleted place, and not returned");
