@@ -57,7 +57,7 @@ final class IncomingRestores {
         return changed;
     }
 
-    /** Does the same in strings and matrices, but drops no edit, because another client may have sent it. */
+    /** Does the same before a rebase, but drops no edit with positions, because another client may have sent it. */
     void followCopies() {
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = edited(channel);
@@ -65,6 +65,9 @@ final class IncomingRestores {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
                 var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
+            } else if (container.store != null && ChannelDriver.positional(object) == null) {
+                // The store is about to forget what was concurrent to an undo. No later edit depends on that undo.
+                var unused = reconcile(channel);
             }
         }
     }

@@ -173,14 +173,12 @@ final class Replacing implements PendingOp.Owner {
 
     /* Adapts the pending edits to the last state of the previous container. */
     private void prepare(Container container) {
-        previous.restores.followCopies();
         previous.inbound.withDelayedTasks(() -> {
+            previous.restores.followCopies();
             for (Channel channel : previous.stores.channels()) {
-                // If no edit has arrived, an undo can be dropped whose content another client has brought back. And a
-                // store is about to forget which writes are concurrent to an undo in a map.
-                if (channel.pendingCount() > 0 && (ChannelDriver.positional(channel.object()) != null
-                        ? isUnchanged(container, channel)
-                        : previous.store != null && channel.object() instanceof SharedMap)) {
+                if (channel.pendingCount() > 0 && ChannelDriver.positional(channel.object()) != null
+                        && isUnchanged(container, channel)) {
+                    // No edit has arrived, so an undo can be dropped whose content another client has brought back.
                     var unused = previous.restores.reconcile(channel);
                 }
             }
