@@ -172,7 +172,9 @@ final class Intents {
     private boolean hidesForbidden(Change earlier, Change later) {
         boolean unplaced = earlier.parts.contains(Board.MATRIX) || earlier.context.stream().filter(View::isCard)
                 .map(oracle::item).anyMatch(card -> card != null && !card.arrived);
-        return !Collections.disjoint(earlier.context, later.adds) && earlier.touched.stream()
+        boolean shows = earlier.context.stream()
+                .anyMatch(name -> later.adds.contains(name) || later.moves.contains(name));
+        return shows && earlier.touched.stream()
                 .filter(name -> Oracle.isForbidden(name) && !earlier.before.has(name))
                 .anyMatch(name -> !earlier.after.has(name) || unplaced && !earlier.tab.intents.rejected.contains(name));
     }
