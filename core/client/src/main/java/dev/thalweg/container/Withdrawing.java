@@ -62,6 +62,8 @@ final class Withdrawing {
     private @Nullable List<String> stored;
     /* Whether the ids of the withdrawn batches are enough to repeat the withdrawal. */
     private boolean repeatable = true;
+    /* Whether a move in a tree is withdrawn, which may have brought back a removed node. */
+    private boolean moved;
 
     private Withdrawing(Container container) {
         this.container = container;
@@ -158,7 +160,7 @@ final class Withdrawing {
         deletions.renew();
         int newest = withdrawn;
         for (PendingBatch batch : batches) {
-            if (batch.number > newest && (undoes(batch) || deletions.editsDetached(batch))) {
+            if (batch.number > newest && (moved || undoes(batch) || deletions.editsDetached(batch))) {
                 newest = batch.number;
             }
         }
@@ -310,6 +312,7 @@ final class Withdrawing {
             Edited channel = edited(operation);
             if (channel != null && operation.owner() instanceof Channel owner) {
                 owner.withdrawn();
+                moved |= owner.recognizes() && operation.knownText().contains("\"moveIn\"");
                 SharedObject<?, ?> object = owner.object();
                 if (channel.withdrawal == null && object != null && owner.quarantine() == null) {
                     channel.from = indexes.get(i);
