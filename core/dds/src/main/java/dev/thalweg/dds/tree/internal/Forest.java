@@ -41,6 +41,8 @@ final class Forest {
     /** While another client's initialization is read: what may have the same nodes. */
     @Nullable
     InitialContent adopting;
+    /** The last {@link Revision#order} that had left the collaboration window when an operation arrived. */
+    int expiredOrder;
     private final Map<String, String> strings = new HashMap<>();
 
     /** Returns one instance for all equal types and field keys, of which there are few. */

@@ -640,6 +640,7 @@ public final class TreeKernel
             }
             timeline.show(author, reference);
             boolean local = own != null && repetition.identify(own, json, author, reference);
+            forest.expiredOrder = timeline.after(context.minimumSequenceNumber());
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
             Commit commit = decode(json, reference, false);
             commit.local = local;
