@@ -181,8 +181,7 @@ final class DeletedWork {
         return pending;
     }
 
-    /** Returns whether no handle leads to a channel, as of the last {@link #renew}. */
-    boolean isDetached(Channel channel) {
+    private boolean isDetached(Channel channel) {
         if (reachable == null) {
             reachable = new HashSet<>(withTargets(container.initial.all().values()));
         }

@@ -41,23 +41,16 @@ final class IncomingRestores {
     boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
-            changed |= reconcile(channel);
+            SharedObject<?, ?> object = edited(channel);
+            if (object != null) {
+                changed |= ChannelDriver.restores(object).reconciliation.getAsBoolean();
+                report(channel, object);
+            }
         }
         return changed;
     }
 
-    /** Does the same in one channel. */
-    boolean reconcile(Channel channel) {
-        SharedObject<?, ?> object = edited(channel);
-        if (object == null) {
-            return false;
-        }
-        boolean changed = ChannelDriver.restores(object).reconciliation.getAsBoolean();
-        report(channel, object);
-        return changed;
-    }
-
-    /** Does the same before a rebase, but drops no edit with positions, because another client may have sent it. */
+    /** Does the same in strings and matrices, but drops no edit, because another client may have sent it. */
     void followCopies() {
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = edited(channel);
@@ -65,9 +58,6 @@ final class IncomingRestores {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
                 var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
-            } else if (container.store != null && ChannelDriver.positional(object) == null) {
-                // The store is about to forget what was concurrent to an undo. No later edit depends on that undo.
-                var unused = reconcile(channel);
             }
         }
     }
@@ -76,14 +66,12 @@ final class IncomingRestores {
         return channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object() : null;
     }
 
-    /** Tells the application if a copy without a name may have doubled content, or separated typed text from its place. */
+    /** Tells the application if an undo may have doubled content of a channel. */
     void report(Channel channel, SharedObject<?, ?> object) {
         Restores restores = ChannelDriver.restores(object);
-        if (restores.doubled || restores.replaced) {
-            String reason = restores.doubled ? Returns.DOUBLED : Returns.REPLACED;
+        if (restores.doubled) {
             restores.doubled = false;
-            restores.replaced = false;
-            container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
+            container.inbound.afterMessage(() -> container.submissions.returns.doubled(channel));
         }
     }
 

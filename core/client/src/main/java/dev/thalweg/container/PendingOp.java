@@ -25,11 +25,6 @@ sealed interface PendingOp {
     /** Returns the envelope as JSON. */
     String text();
 
-    /** Returns the envelope without encoding anything. Its positions may be outdated. */
-    default String knownText() {
-        return text();
-    }
-
     /** Returns the metadata of its message, or null. */
     default @Nullable JsonObject metadata() {
         return null;
@@ -45,18 +40,9 @@ sealed interface PendingOp {
     /**
      * An operation of a DDS.
      *
-     * @param knownText the envelope, or an earlier one if it is late
-     * @param undoes    see {@link dev.thalweg.dds.internal.Restores#undoes}
-     * @param late      whether it is only encoded when its text is needed
+     * @param undoes see {@link dev.thalweg.dds.internal.Restores#undoes}
      */
-    record Edit(Channel owner, ChannelOperation operation, String knownText, int undoes, boolean late)
-            implements
-                PendingOp {
-        @Override
-        public String text() {
-            return late ? owner.envelope(operation.toJson()) : knownText;
-        }
-    }
+    record Edit(Channel owner, ChannelOperation operation, String text, int undoes) implements PendingOp {}
 
     /** The creation of a channel. */
     record Attach(DataStores owner, DataStore store, Channel channel, String text) implements PendingOp {}

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class Returns {
     static final String DELETED = "Another user has deleted the place of this edit";
     static final String DOUBLED = "Another user may have brought back the same content as this undo";
-    static final String REPLACED = "A restore has replaced the text around this edit";
 
     /** Copies states and takes care of them. A container has one if it has a store or a listener. */
     interface Keeper {
@@ -61,8 +60,6 @@ final class Returns {
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
         boolean rejections;
-        /* The last message whose deletions it can take. */
-        int until = Integer.MAX_VALUE;
         /* Whether an operation was acknowledged since it began, or since the last restore. */
         boolean acknowledged;
 
@@ -167,32 +164,27 @@ final class Returns {
         if (keeping == null) {
             return;
         }
-        if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
+        if (run != null && run.newest >= container.submissions.latest()) {
             run.add(edit, missing);
             return;
         }
         Run begun = new Run(keeping.capture(before), container.submissions.latest());
         begun.add(edit, missing);
-        Run previous = run;
         end();
-        if (previous != null && previous.state.unsent.size() < previous.missing.size()) {
-            // This message may have brought back a place, which the state before it does not show.
-            begun.until = container.sequenceNumber();
-        }
         run = begun;
         keeping.began(begun.state);
     }
 
-    /** Reports that an edit in a channel may not have had its intended effect. */
+    /** Reports that a channel may have the content of an undo twice. */
     @SuppressWarnings("NullAway") // A keeper without a store takes null for the present state.
-    void warn(Channel channel, String reason) {
+    void doubled(Channel channel) {
         if (watches()) {
             // Without a channel, it would rebase the pending batches, which may be on their way.
             Map<Channel, EarlierView> before = new HashMap<>();
             if (container.store == null) {
                 before.put(channel, null);
             }
-            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, before);
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, DOUBLED), () -> true, before);
             endIfDecided();
         }
     }

@@ -5,7 +5,6 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a container delegates if it is kept in a store on the device. */
@@ -40,10 +39,9 @@ interface StoreHooks {
     /**
      * Called when pending batches have been withdrawn.
      *
-     * @param ids   their ids, or none if these do not tell how the others have changed
-     * @param alone whether it was only one, and the others have not changed
+     * @param only the id of the batch if it was only one, and the others have not changed; otherwise null
      */
-    void withdrawn(List<String> ids, boolean alone);
+    void withdrawn(@Nullable String only);
 
     /** Adds a blob to the document, also without a connection. */
     void uploadBlob(byte[] bytes, Outcome<Handle> outcome);

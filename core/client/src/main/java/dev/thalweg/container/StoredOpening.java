@@ -26,8 +26,7 @@ final class StoredOpening {
     final ContainerSchema schema;
     /** What went wrong with the store, to be reported when the document is open. */
     final List<Failure> failures = new ArrayList<>();
-    /* The sequence number of the stored state whose container was last replaced before it had opened, or -1. */
-    private int replacedAt = -1;
+    private boolean repeated;
 
     StoredOpening(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema) {
         this.store = store;
@@ -223,7 +222,6 @@ final class StoredOpening {
                 online.accept(loaded);
                 return;
             }
-            int storedAt = copy.end();
             StoredContainer stored = new StoredContainer(this, own, taken, copy, restored.container, restored);
             restored.container.connect();
             PartAdditions.complete(restored.container, false, new Outcome<>() {
@@ -235,11 +233,11 @@ final class StoredOpening {
                 @Override
                 public void failed(Failure failure) {
                     stored.whenClosed(() -> {
-                        if (stored.container() == restored.container || storedAt <= replacedAt) {
+                        if (stored.container() == restored.container || repeated) {
                             outcome.failed(failure);
                         } else {
                             // The container was replaced while it waited for its objects. The store has the new one.
-                            replacedAt = storedAt;
+                            repeated = true;
                             open(online, outcome);
                         }
                     });

@@ -28,12 +28,10 @@ final class CellTracker extends KeyedTracker<CellOperation> {
 
     @Override
     void remote(CellOperation operation) {
-        remote(VALUE, value(operation));
-    }
-
-    @Override
-    void untracked(CellOperation operation) {
-        untracked(VALUE, value(operation));
+        WriteHistory history = history(VALUE);
+        if (history != null) {
+            remote(history, value(operation));
+        }
     }
 
     @Override

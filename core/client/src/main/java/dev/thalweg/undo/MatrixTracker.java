@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.matrix.MatrixOperation;
 import dev.thalweg.dds.matrix.Revertible;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -17,9 +18,14 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
                 : new PendingPart(manager.step(), new MatrixPart(operation.revertible()));
     }
 
+    @Override
+    void remote(MatrixOperation operation) {
+        // A revertible follows remote edits by itself.
+    }
+
     private final class MatrixPart extends RevertiblePart<Revertible> {
         MatrixPart(Revertible first) {
-            super(MatrixTracker.this, "cells", first, Revertible::undoable, Revertible::discard);
+            super(MatrixTracker.this, "cells", first);
         }
 
         @Override
@@ -28,6 +34,16 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
             if (redo != null) {
                 next.accept(redo);
             }
+        }
+
+        @Override
+        void discard(Revertible revertible) {
+            revertible.discard();
+        }
+
+        @Override
+        Undoable undoable(Revertible revertible) {
+            return revertible.undoable();
         }
     }
 }

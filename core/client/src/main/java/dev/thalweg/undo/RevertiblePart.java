@@ -4,7 +4,6 @@ import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,31 +12,25 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the structure's revertible
  */
 abstract class RevertiblePart<R> extends Part {
-    R last;
+    private R last;
     /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
-    @Nullable
-    R replaced;
-    private final Function<R, Undoable> undoable;
-    private final Consumer<R> discard;
+    private @Nullable R replaced;
 
-    RevertiblePart(Tracker<?> tracker, String what, R first, Function<R, Undoable> undoable, Consumer<R> discard) {
+    RevertiblePart(Tracker<?> tracker, String what, R first) {
         super(tracker, what);
         last = first;
-        this.undoable = undoable;
-        this.discard = discard;
     }
 
     /** Reverts an operation, and passes on the revertible of the new operation if there is one. */
     abstract void revert(R revertible, Consumer<R> next);
 
-    /** Called if that has made no operation. A redo must not revert the edit that an undo has skipped. */
-    void skipped() {
-        discard.accept(last);
-    }
+    abstract void discard(R revertible);
+
+    abstract Undoable undoable(R revertible);
 
     @Override
     final boolean isBlocked() {
-        return undoable.apply(last).blocked();
+        return undoable(last).blocked();
     }
 
     @Override
@@ -48,7 +41,7 @@ abstract class RevertiblePart<R> extends Part {
             replaced = reverted;
             last = next;
             back.add(() -> {
-                discard.accept(next);
+                discard(next);
                 last = reverted;
                 replaced = null;
             });
@@ -56,7 +49,8 @@ abstract class RevertiblePart<R> extends Part {
         if (replaced != null) {
             return null;
         }
-        skipped();
+        // Otherwise a redo would revert the edit that this undo has skipped.
+        discard(reverted);
         return Reason.GONE;
     }
 
@@ -68,12 +62,12 @@ abstract class RevertiblePart<R> extends Part {
     @Override
     final void forget() {
         discardReplaced();
-        discard.accept(last);
+        discard(last);
     }
 
     private void discardReplaced() {
         if (replaced != null) {
-            discard.accept(replaced);
+            discard(replaced);
             replaced = null;
         }
     }

@@ -37,9 +37,14 @@ final class TallyTracker extends Tracker<OrMapOperation> {
         KeyPart(String key) {
             super(TallyTracker.this, key);
             this.key = key;
-            state = keys.computeIfAbsent(key, absent -> new KeyState());
-            state.references++;
-            remoteCount = state.remoteCount;
+            KeyState known = keys.get(key);
+            if (known == null) {
+                known = new KeyState();
+                keys.put(key, known);
+            }
+            known.references++;
+            this.state = known;
+            this.remoteCount = known.remoteCount;
         }
 
         @Override

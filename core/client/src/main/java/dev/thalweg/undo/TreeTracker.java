@@ -6,7 +6,8 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.platform.Subscription;
-import java.util.function.Consumer;
+import dev.thalweg.undo.UndoOutcome.Reason;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,8 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     private final SharedTree tree;
     /* The step of the latest commit. Only the commits of this step can still be rolled back. */
     private @Nullable Step latest;
-    /* Receives the undo or redo that is being committed. */
-    private @Nullable Consumer<TreeCommit> reverting;
+    /* The part whose undo or redo is being committed. */
+    private @Nullable TreePart reverting;
 
     TreeTracker(UndoRedoStackManager manager, SharedTree tree) {
         super(manager, tree);
@@ -44,6 +45,11 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     }
 
     @Override
+    void remote(ChannelOperation operation) {
+        // A commit refers to nodes, so it follows remote edits by itself.
+    }
+
+    @Override
     void recordRestore(Object edit) {
         if (edit instanceof TreeCommit commit) {
             inRestoreStep(() -> add(commit));
@@ -52,10 +58,10 @@ final class TreeTracker extends Tracker<ChannelOperation> {
 
     private void add(TreeCommit commit) {
         commit.retain();
-        Consumer<TreeCommit> next = reverting;
-        if (next != null && commit.kind() != TreeCommit.Kind.EDIT) {
+        TreePart part = reverting;
+        if (part != null && commit.kind() != TreeCommit.Kind.EDIT) {
             reverting = null;
-            next.accept(commit);
+            part.last = commit;
         } else {
             Step step = manager.step();
             step.parts.add(new TreePart(commit));
@@ -95,31 +101,70 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         }
     }
 
-    private final class TreePart extends RevertiblePart<TreeCommit> {
+    private final class TreePart extends Part {
+        TreeCommit last;
+        /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
+        @Nullable
+        TreeCommit replaced;
+
         TreePart(TreeCommit first) {
-            super(TreeTracker.this, "nodes", first, TreeCommit::undoable, TreeCommit::release);
+            super(TreeTracker.this, "nodes");
+            last = first;
         }
 
         @Override
-        void revert(TreeCommit commit, Consumer<TreeCommit> next) {
-            reverting = next;
-            try {
-                if (commit.revertible()) {
-                    commit.revert();
+        @Nullable
+        Reason revert(List<Runnable> back) {
+            releaseReplaced();
+            TreeCommit reverted = last;
+            if (!reverted.revertible()) {
+                return Reason.GONE;
+            }
+            replaced = reverted;
+            back.add(() -> {
+                if (last != reverted) {
+                    last.release();
                 }
+                last = reverted;
+                replaced = null;
+            });
+            reverting = this;
+            try {
+                reverted.revert();
             } finally {
                 reverting = null;
             }
+            // Without a new commit, a schema change of another client has dropped the edit.
+            return last == reverted ? Reason.GONE : null;
         }
 
         @Override
-        void skipped() {
-            // A schema change of another client has dropped the edit. If released, it would count as withdrawn.
+        @Nullable
+        Reason reapply(List<Runnable> back) {
+            return revert(back);
         }
 
         @Override
         boolean isWithdrawn() {
             return !last.revertible();
+        }
+
+        @Override
+        boolean isBlocked() {
+            return last.undoable().blocked();
+        }
+
+        @Override
+        void forget() {
+            releaseReplaced();
+            last.release();
+        }
+
+        private void releaseReplaced() {
+            if (replaced != null) {
+                replaced.release();
+                replaced = null;
+            }
         }
     }
 }

@@ -95,7 +95,8 @@ public final class UndoRedoStackManager {
      *                               channels
      */
     public Subscription track(SharedMap map) {
-        return tracked(new MapTracker(this, map));
+        MapTracker tracker = new MapTracker(this, map);
+        return tracked(tracker, map.driver().observe(tracker));
     }
 
     /**
@@ -103,27 +104,36 @@ public final class UndoRedoStackManager {
      * subdirectories.
      */
     public Subscription track(SharedDirectory directory) {
-        return tracked(new DirectoryTracker(this, directory));
+        DirectoryTracker tracker = new DirectoryTracker(this, directory);
+        return tracked(tracker, directory.driver().observe(tracker));
     }
 
     /** Records this client's edits of a cell. */
     public Subscription track(SharedCell cell) {
-        return tracked(new CellTracker(this, cell));
+        CellTracker tracker = new CellTracker(this, cell);
+        return tracked(tracker, cell.driver().observe(tracker));
     }
 
     /** Records this client's increments of a counter. */
     public Subscription track(SharedCounter counter) {
-        return tracked(new CounterTracker(this, counter));
+        CounterTracker tracker = new CounterTracker(this, counter);
+        return tracked(tracker, counter.driver().observe(tracker));
     }
 
     /** Records this client's edits of an OR-map of either mode. */
     public Subscription track(SharedOrMap map) {
-        return tracked(map.mode() == OrMapMode.REGISTER ? new RegisterTracker(this, map) : new TallyTracker(this, map));
+        if (map.mode() == OrMapMode.REGISTER) {
+            RegisterTracker tracker = new RegisterTracker(this, map);
+            return tracked(tracker, map.driver().observe(tracker));
+        }
+        TallyTracker tracker = new TallyTracker(this, map);
+        return tracked(tracker, map.driver().observe(tracker));
     }
 
     /** Records this client's edits of a string and of its intervals. */
     public Subscription track(SharedString string) {
-        return tracked(new StringTracker(this, string));
+        StringTracker tracker = new StringTracker(this, string);
+        return tracked(tracker, string.driver().observe(tracker));
     }
 
     /**
@@ -143,7 +153,8 @@ public final class UndoRedoStackManager {
 
     /** Records this client's edits of a matrix. An undo puts a cell's value back even if others have changed it. */
     public Subscription track(SharedMatrix matrix) {
-        return tracked(new MatrixTracker(this, matrix));
+        MatrixTracker tracker = new MatrixTracker(this, matrix);
+        return tracked(tracker, matrix.driver().observe(tracker));
     }
 
     /**
@@ -187,8 +198,9 @@ public final class UndoRedoStackManager {
 
     /** Removes all steps. */
     public void clear() {
-        forget(undo);
-        forget(redo);
+        undo.forEach(Step::forget);
+        undo.clear();
+        clearRedo();
         release();
         tell();
     }
@@ -369,7 +381,7 @@ public final class UndoRedoStackManager {
         UndoOutcome outcome = new UndoOutcome(step.parts.size() - skipped.size(), skipped);
         if (revert && steps != stepsBefore) {
             // A listener has submitted an edit, which clears the redo stack like any new step.
-            forget(redo);
+            clearRedo();
             tell();
         }
         return outcome;
@@ -388,13 +400,14 @@ public final class UndoRedoStackManager {
         }
     }
 
-    private static void forget(ArrayDeque<Step> stack) {
-        stack.forEach(Step::forget);
-        stack.clear();
+    private void clearRedo() {
+        redo.forEach(Step::forget);
+        redo.clear();
     }
 
     private void release() {
-        forget(cleared);
+        cleared.forEach(Step::forget);
+        cleared.clear();
         if (evicted != null) {
             evicted.forget();
             evicted = null;
@@ -426,10 +439,6 @@ public final class UndoRedoStackManager {
             lastEvent = now;
             listeners.tell(now);
         }
-    }
-
-    private static <O> Subscription tracked(Tracker<O> tracker) {
-        return tracked(tracker, tracker.channel.driver().observe(tracker));
     }
 
     private static Subscription tracked(Tracker<?> tracker, Subscription subscription) {

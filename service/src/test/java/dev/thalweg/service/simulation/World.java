@@ -280,16 +280,11 @@ final class World {
     private void settle() {
         int before;
         do {
-            await(this::isSettled);
+            await(() -> runningTabs().stream().allMatch(Tab::isIdle));
             before = head();
             scheduler.advance(3000);
             // A page that seemed idle may not have noticed yet that its connection was cut.
-        } while (head() != before || !isSettled());
-    }
-
-    private boolean isSettled() {
-        return runningTabs().stream()
-                .allMatch(tab -> tab.isIdle() && (tab.device == null || !tab.device.sendsForOthers(tab.program)));
+        } while (head() != before || !runningTabs().stream().allMatch(Tab::isIdle));
     }
 
     private void await(BooleanSupplier condition) {

@@ -44,10 +44,8 @@ public final class Revertible {
         changes.add(new CellChange(row, column, before));
     }
 
-    Tracked add(Axis axis, SequenceEdit edit) {
-        Tracked lines = new Tracked(axis.sequence, edit);
+    void add(Axis axis, Tracked lines) {
         changes.add(new LinesChange(axis, lines));
-        return lines;
     }
 
     /**
