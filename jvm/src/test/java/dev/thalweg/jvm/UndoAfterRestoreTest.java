@@ -121,6 +121,28 @@ class UndoAfterRestoreTest {
     }
 
     @Test
+    void nodesReturnBeforeTheCopyOfTheirRightNeighbour() {
+        SharedDocument<Plan> omar = open(omarClient);
+        edit(plan -> plan.jobs().insert(0, List.of(job("figs"), job("limes"))));
+        for (boolean offline : List.of(false, true)) {
+            edit(plan -> plan.jobs().remove(0, 1));
+            edit(plan -> plan.jobs().remove(0, 2));
+            int point = point();
+            if (offline) {
+                ines.disconnect();
+                assertThat(ines.undo() && ines.undo()).isTrue();
+            }
+            omar.edit(plan -> plan.jobs().remove(0, 1));
+            restore(omarClient, point);
+            ines.connect();
+            assertThat(offline || ines.undo() && ines.undo()).isTrue();
+            point();
+            assertThat(ids()).containsExactly("figs", "limes", "pears", "plums")
+                    .isEqualTo(omar.read(plan -> plan.values("id")));
+        }
+    }
+
+    @Test
     void anEditorWithItsOwnStackDoesTheSame() {
         TextUndo editor = read(plan -> plan.text().collaborative().undoManager(List.of("editor")));
         Consumer<Plan> removeSentence = plan -> plan.text().collaborative()

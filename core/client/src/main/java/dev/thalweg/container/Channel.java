@@ -229,6 +229,11 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         return repeating != null && quarantine == null;
     }
 
+    /** See {@link RepeatingKernel#encodesLate}. */
+    boolean encodesLate() {
+        return repeating != null && repeating.encodesLate();
+    }
+
     /** Makes the next operation of another client acknowledge a restored one, which is in no pending batch. */
     void expect(PendingOp.Edit edit, PendingBatch batch) {
         if (sent == null) {
@@ -359,9 +364,6 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     @Override
     public void submit(JsonValue contents, ChannelOperation operation) {
-        if (pending++ == 0) {
-            container.submissions.returns.deletions.edited(this);
-        }
         Restores restores = ChannelDriver.restores(Objects.requireNonNull(object));
         int undoes = restores.undoes;
         // Listeners run afterwards, and their edits are no undos.
@@ -369,7 +371,14 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         // The other data structures with undos write their own marks.
         JsonValue marked = undoes > 0 && operation.repeatable(false) && contents instanceof JsonObject json
                 ? json.with(Restores.UNDOES, JsonValue.of(undoes)) : contents;
-        container.submissions.submit(new PendingOp.Edit(this, operation, envelope(marked), undoes));
+        add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false));
+    }
+
+    private void add(PendingOp.Edit edit) {
+        if (pending++ == 0) {
+            container.submissions.returns.deletions.edited(this);
+        }
+        container.submissions.submit(edit);
     }
 
     @Override
@@ -508,8 +517,13 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     private void resubmit(SharedObject<?, ?> structure, PendingOp.Edit edit) {
         try {
-            ChannelDriver.restores(structure).undoing(edit.undoes(),
-                    () -> structure.driver().resubmit(edit.operation()));
+            if (repeating != null && repeating.encodesLate()) {
+                add(new PendingOp.Edit(this, repeating.resubmit(edit.operation()), edit.knownText(), edit.undoes(),
+                        true));
+            } else {
+                ChannelDriver.restores(structure).undoing(edit.undoes(),
+                        () -> structure.driver().resubmit(edit.operation()));
+            }
             String refusal = repeating == null ? null : repeating.takeRefusal(edit.operation());
             if (refusal != null) {
                 container.submissions.refuse(UnsentEdit.of(edit, refusal));

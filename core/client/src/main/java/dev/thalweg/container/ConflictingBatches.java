@@ -5,8 +5,11 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.PositionalKernel.Translation;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +35,8 @@ final class ConflictingBatches {
     private final Map<StoredOperation, List<PendingOp>> restored = new HashMap<>();
     /* The paths of the other later operations that depend on a state. */
     private final Set<String> dependent = new HashSet<>();
+    /* By path and amount, the sequence numbers of the increments that a later undo can revert, oldest first. */
+    private final Map<String, List<Integer>> increments = new HashMap<>();
 
     /**
      * @param target    has the state before the messages, and the earlier batches
@@ -106,11 +111,35 @@ final class ConflictingBatches {
                     if (known != null) {
                         known.forEach(container.submissions::submit);
                     } else {
-                        target.restore(translate(operation, translations));
+                        int undoes = follow(operation.envelope(), operation.undoes, Integer.MAX_VALUE);
+                        target.restore(translate(operation.undoing(undoes), translations));
                     }
                 }
             });
         }
+    }
+
+    /** Called for each operation of the messages, in their order. */
+    void sequenced(JsonValue envelope, int sequenceNumber) {
+        var unused = follow(envelope, 0, sequenceNumber);
+    }
+
+    /* Returns what an operation undoes. A counter learns the sequence number only of an increment that it has sent. */
+    private int follow(JsonValue envelope, int undoes, int sequenceNumber) {
+        if (!(envelope instanceof JsonObject json && StoredOperation.edit(json) instanceof JsonObject edit
+                && edit.get("incrementAmount") instanceof JsonNumber amount)) {
+            return undoes;
+        }
+        List<Integer> opposite = increments(envelope, -amount.value());
+        int start = undoes == Integer.MAX_VALUE && !opposite.isEmpty() ? opposite.remove(opposite.size() - 1) : undoes;
+        // The redo of an undo stays or goes with that.
+        increments(envelope, amount.value()).add(start > 0 ? start : sequenceNumber);
+        return start;
+    }
+
+    private List<Integer> increments(JsonValue envelope, double amount) {
+        return increments.computeIfAbsent(StoredOperation.path(envelope) + " " + JsonValue.of(amount).toJson(),
+                absent -> new ArrayList<>());
     }
 
     private boolean recognized(StoredOperation operation, Map<String, Integer> stored, Map<String, Integer> sequenced) {

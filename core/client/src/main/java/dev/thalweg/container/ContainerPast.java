@@ -12,6 +12,8 @@ import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.ormap.OrMapEvent;
 import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -38,7 +40,9 @@ final class ContainerPast implements ReplicaPast {
     private @Nullable References references;
     /* The sequence number of the last followed message, or 0. */
     private int followed;
-    /* The last followed message that has edited a structure which was deleted at the point and had not returned. */
+    /* The sequence number before the first one. */
+    private int point;
+    /* The last followed message that has edited or repeated what was deleted at the point and had not returned. */
     private int lastEditOfDeleted;
 
     ContainerPast(ContainerReplica replica) {
@@ -152,6 +156,7 @@ final class ContainerPast implements ReplicaPast {
                 repetitions.add(watched);
             }
         }
+        point = followed > 0 ? point : container.sequenceNumber();
         followed = message.sequenceNumber();
         List<Replica.Operation> operations = new ArrayList<>();
         read(message, operations::add);
@@ -166,6 +171,33 @@ final class ContainerPast implements ReplicaPast {
         operations.forEach(operation -> Garbage.refers(operation, atPoint::reach));
         var unused = replica.apply(message);
         repetitions.forEach(each -> each.applied(message.sequenceNumber()));
+        // Nor does anybody see what an undo brings back into a structure that has been deleted since the point.
+        DeletedWork deletions = container.submissions.returns.deletions;
+        deletions.renew();
+        for (Replica.Operation operation : operations) {
+            Channel channel = container.stores.resolve(Garbage.target(operation));
+            if (channel != null && channel.attachedAt() <= point && mayRepeatDeleted(operation.edit())
+                    && channel.key() == null && deletions.isDetached(channel)) {
+                lastEditOfDeleted = followed;
+            }
+        }
+    }
+
+    /* Returns whether an edit may bring back what its structure had lost at the point. */
+    private boolean mayRepeatDeleted(@Nullable JsonValue operation) {
+        if (!(operation instanceof JsonObject edit)) {
+            return false;
+        }
+        if (edit.get("ops") instanceof JsonArray group) {
+            for (JsonValue each : group.values()) {
+                if (mayRepeatDeleted(each)) {
+                    return true;
+                }
+            }
+        }
+        return edit.has("undoes") && edit.has("value") || edit.get("revives") instanceof JsonArray name
+                && name.size() > 0 && name.get(0) instanceof JsonNumber removal && removal.value() > 0
+                && removal.value() <= point;
     }
 
     @Override

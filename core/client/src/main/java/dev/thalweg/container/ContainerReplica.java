@@ -318,7 +318,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                             Operation operation = operation(envelope, message.sequenceNumber(), clientId);
                             operations.add(operation);
                             problem = worse(problem, copies.check(operation, message.referenceSequenceNumber()));
-                            missesCopy |= copies.missesCopy(operation, message.referenceSequenceNumber());
+                            missesCopy |= copies.missesCopy(operation, message.referenceSequenceNumber(),
+                                    isOvertaken(marks));
                             String removed = garbage.refusal(operation);
                             problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
                         }

@@ -181,7 +181,8 @@ final class DeletedWork {
         return pending;
     }
 
-    private boolean isDetached(Channel channel) {
+    /** Returns whether no handle leads to a channel, as of the last {@link #renew}. */
+    boolean isDetached(Channel channel) {
         if (reachable == null) {
             reachable = new HashSet<>(withTargets(container.initial.all().values()));
         }

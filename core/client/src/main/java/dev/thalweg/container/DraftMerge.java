@@ -236,6 +236,10 @@ final class DraftMerge {
         container.submissions.pause();
         container.connection.disconnect("the merge has failed");
         container.merging = incomplete();
+        if (!container.dirty()) {
+            // All its edits have lost their places, and no later merge would send anything.
+            container.submissions.returns.end();
+        }
         // Without a connection, the draft would never learn that a lock has ended. The next merge finds that out.
         boolean locked = container.locked();
         if (locked) {

@@ -41,16 +41,23 @@ final class IncomingRestores {
     boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
-            SharedObject<?, ?> object = edited(channel);
-            if (object != null) {
-                changed |= ChannelDriver.restores(object).reconciliation.getAsBoolean();
-                report(channel, object);
-            }
+            changed |= reconcile(channel);
         }
         return changed;
     }
 
-    /** Does the same in strings and matrices, but drops no edit, because another client may have sent it. */
+    /** Does the same in one channel. */
+    boolean reconcile(Channel channel) {
+        SharedObject<?, ?> object = edited(channel);
+        if (object == null) {
+            return false;
+        }
+        boolean changed = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+        report(channel, object);
+        return changed;
+    }
+
+    /** Does the same before a rebase, but drops no edit with positions, because another client may have sent it. */
     void followCopies() {
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = edited(channel);
@@ -58,6 +65,9 @@ final class IncomingRestores {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
                 var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
+            } else if (container.store != null && ChannelDriver.positional(object) == null) {
+                // The store is about to forget what was concurrent to an undo. No later edit depends on that undo.
+                var unused = reconcile(channel);
             }
         }
     }
@@ -66,12 +76,14 @@ final class IncomingRestores {
         return channel.pendingCount() > 0 && channel.quarantine() == null ? channel.object() : null;
     }
 
-    /** Tells the application if an undo may have doubled content of a channel. */
+    /** Tells the application if a copy without a name may have doubled content, or separated typed text from its place. */
     void report(Channel channel, SharedObject<?, ?> object) {
         Restores restores = ChannelDriver.restores(object);
-        if (restores.doubled) {
+        if (restores.doubled || restores.replaced) {
+            String reason = restores.doubled ? Returns.DOUBLED : Returns.REPLACED;
             restores.doubled = false;
-            container.inbound.afterMessage(() -> container.submissions.returns.doubled(channel));
+            restores.replaced = false;
+            container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
         }
     }
 

@@ -41,7 +41,7 @@ final class Outbox {
 
     /** Returns the maximum number of bytes necessary to send an operation. */
     static int bytes(PendingOp operation) {
-        return bytes(operation.text());
+        return bytes(operation.knownText());
     }
 
     /** Returns the maximum number of bytes necessary to send an envelope. */

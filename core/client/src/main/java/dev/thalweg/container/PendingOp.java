@@ -25,6 +25,11 @@ sealed interface PendingOp {
     /** Returns the envelope as JSON. */
     String text();
 
+    /** Returns the envelope without encoding anything. Its positions may be outdated. */
+    default String knownText() {
+        return text();
+    }
+
     /** Returns the metadata of its message, or null. */
     default @Nullable JsonObject metadata() {
         return null;
@@ -40,9 +45,18 @@ sealed interface PendingOp {
     /**
      * An operation of a DDS.
      *
-     * @param undoes see {@link dev.thalweg.dds.internal.Restores#undoes}
+     * @param knownText the envelope, or an earlier one if it is late
+     * @param undoes    see {@link dev.thalweg.dds.internal.Restores#undoes}
+     * @param late      whether it is only encoded when its text is needed
      */
-    record Edit(Channel owner, ChannelOperation operation, String text, int undoes) implements PendingOp {}
+    record Edit(Channel owner, ChannelOperation operation, String knownText, int undoes, boolean late)
+            implements
+                PendingOp {
+        @Override
+        public String text() {
+            return late ? owner.envelope(operation.toJson()) : knownText;
+        }
+    }
 
     /** The creation of a channel. */
     record Attach(DataStores owner, DataStore store, Channel channel, String text) implements PendingOp {}

@@ -38,6 +38,16 @@ final class PendingState {
         }
     }
 
+    /** Puts operations before those of the oldest batch, which has not been sent. */
+    void precede(List<PendingOp> operations) {
+        PendingBatch first = batches.getFirst();
+        first.operations.addAll(0, operations);
+        if (!first.parts.isEmpty()) {
+            first.parts.get(0).operations.addAll(0, operations);
+        }
+        count += operations.size();
+    }
+
     /** Notes that the service has ignored the batches in flight, which wait again. */
     void ignored() {
         ArrayDeque<PendingBatch> sent = new ArrayDeque<>();

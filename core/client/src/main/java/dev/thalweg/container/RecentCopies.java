@@ -30,7 +30,7 @@ final class RecentCopies {
      * @param key     the key that it writes in a map, or null
      */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
-            int removal, @Nullable JsonValue key) {}
+            int removal, boolean isCopy, @Nullable JsonValue key) {}
 
     private final Container container;
     private final int loadedAt;
@@ -60,7 +60,8 @@ final class RecentCopies {
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
                 overtaken ? 0 : context.referenceSequenceNumber(),
                 bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
-                restoresTree(operation) ? Integer.MAX_VALUE : removal(names), key(operation));
+                restoresTree(operation) ? Integer.MAX_VALUE : removal(names),
+                !names.isEmpty() && names.stream().anyMatch(Original::isCopy), key(operation));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
             if (edit.removal > 0) {
@@ -100,14 +101,14 @@ final class RecentCopies {
         return reference < loadedAt && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null);
     }
 
-    /** Returns whether the author of an operation has seen neither a removal nor the copy that another has inserted. */
-    boolean missesCopy(Operation operation, int reference) {
+    /** Returns whether an operation may have been made before a removal, and lacks the copy that another has inserted. */
+    boolean missesCopy(Operation operation, int reference, boolean overtaken) {
         for (Iterator<Edit> older = copies.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
             if (edit.sequenceNumber <= reference) {
                 break;
             }
-            if (edit.removal > reference && edit.path.equals(operation.path())
+            if ((edit.removal > reference || overtaken && edit.isCopy) && edit.path.equals(operation.path())
                     && !edit.clientId.equals(operation.clientId())) {
                 return true;
             }

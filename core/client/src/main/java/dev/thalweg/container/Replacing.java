@@ -58,6 +58,8 @@ final class Replacing implements PendingOp.Owner {
     private final Map<String, PendingOp.Edit> yielding = new HashMap<>();
     /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
     private boolean rebased;
+    /* The sequence number of the new container when edits were taken last. */
+    private int takenAt;
     private @Nullable Container next;
     private @Nullable Subscription events;
     private @Nullable Subscription forwarding;
@@ -153,6 +155,9 @@ final class Replacing implements PendingOp.Owner {
             sending = true;
             if (!container.dirty()) {
                 previous.flush();
+                if (!rebased) {
+                    prepare(container);
+                }
                 send(container, previous.submissions.take());
             }
             sending = false;
@@ -163,6 +168,25 @@ final class Replacing implements PendingOp.Owner {
                 // The document was locked meanwhile. The edits return to the application, which would wait otherwise.
                 container.dispose();
             }
+        }
+    }
+
+    /* Adapts the pending edits to the last state of the previous container. */
+    private void prepare(Container container) {
+        previous.inbound.withDelayedTasks(() -> {
+            previous.restores.followCopies();
+            for (Channel channel : previous.stores.channels()) {
+                if (channel.pendingCount() > 0 && ChannelDriver.positional(channel.object()) != null
+                        && isUnchanged(container, channel)) {
+                    // No edit has arrived, so an undo can be dropped whose content another client has brought back.
+                    var unused = previous.restores.reconcile(channel);
+                }
+            }
+        });
+        previous.flush();
+        if (previous.store != null) {
+            // Further edits build on the new form.
+            previous.store.withdrawn(List.of(), false);
         }
     }
 
@@ -237,6 +261,7 @@ final class Replacing implements PendingOp.Owner {
         unchanged.forEach((channel, applied) -> expected.put(channel,
                 applied ? PositionalKernel.comparable(Objects.requireNonNull(channel.object())) : null));
         rebased = true;
+        takenAt = container.sequenceNumber();
         if (container.dirty()) {
             container.inbound.resubmit();
         }
@@ -299,7 +324,9 @@ final class Replacing implements PendingOp.Owner {
     /* An edit that the service has stored has changed the channel, so it is not applied twice. */
     private boolean isUnchanged(Container container, Channel channel) {
         Channel loaded = container.stores.resolve(channel.path());
-        SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null ? null : loaded.object();
+        // A removal that was taken hides what others have written there since, and its undo would lack that.
+        SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null
+                || expected.containsKey(channel) && loaded.remoteAt() > takenAt ? null : loaded.object();
         SharedObject<?, ?> before = channel.quarantine() != null ? null : channel.object();
         // After a restore, operations may name edits that the service has lost.
         return now != null && before != null && (!restored || channel.attachedAt() < 0)

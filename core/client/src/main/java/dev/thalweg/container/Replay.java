@@ -1,6 +1,8 @@
 package dev.thalweg.container;
 
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
@@ -9,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the container of a {@link StoredCopy}, without the service. */
@@ -39,6 +42,10 @@ final class Replay {
             rebuilt |= advance(batch.at);
             current.restore(batch);
         }
+        if (!copy.rejected.isEmpty()) {
+            Withdrawing.repeat(current.container, copy.rejected);
+            rebuilt = true;
+        }
         rebuilt |= advance(copy.end());
         if (rebuilt || !current.copy.unsent.isEmpty()) {
             rebase();
@@ -66,7 +73,7 @@ final class Replay {
             // Ids would become final with values that the service does not give them.
             applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
             OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
-            other.addUnprocessed(List.of(new SequencedMessage("stored", other.end() + 1,
+            other.addUnprocessed(List.of(new SequencedMessage(Original.STORED, other.end() + 1,
                     current.container.minimumSequenceNumber(), other.end() + 1 - end, end, message.type(),
                     message.contents(), message.metadata(), null, null, 0)));
         }
@@ -143,17 +150,13 @@ final class Replay {
     private void resolve(int limit) throws ProtocolException {
         StoredBatches stopped = current;
         int before = stopped.conflictAt - 1;
-        List<StoredBatch> all = stopped.rebase(before, before);
+        List<StoredBatch> all = withoutLeftOut(stopped, before);
         stopped.container.dispose();
         int first = 0;
         while (first < all.size() && !StoredBatch.contains(stopped.conflicting, all.get(first).id)) {
             first++;
         }
         int after = skip(all, first, stopped.conflicting);
-        // The other client has left out the earlier batches of the same origin, because they were rejected.
-        while (first > 0 && StoredBatch.distance(all.get(first - 1).id, stopped.conflicting.batchId()) > 0) {
-            all.get(--first).operations.forEach(operation -> stopped.copy.addUnsent(operation, LEFT_OUT));
-        }
         int end = stopped.conflictAt;
         // A client sends all its batches at once. Taking them together saves loading the document for each.
         for (int next = end + 1; next <= limit && Objects.equals(sender(next), sender(end)); next++) {
@@ -166,7 +169,9 @@ final class Replay {
                 break;
             }
         }
-        Map<String, Integer> sequenced = countOperations(stopped, end);
+        Map<String, Integer> sequenced = new HashMap<>();
+        forEachOperation(stopped, end,
+                (envelope, at) -> sequenced.merge(StoredOperation.path(envelope), 1, Integer::sum));
         List<StoredBatch> conflicting = Outbox.part(all, first, after);
         for (StoredBatch batch : conflicting) {
             for (StoredOperation operation : batch.operations) {
@@ -182,24 +187,47 @@ final class Replay {
         current.copy = stopped.copy;
         ConflictingBatches conflict = new ConflictingBatches(current, conflicting, Outbox.part(all, after, all.size()),
                 sequenced);
+        forEachOperation(stopped, end, conflict::sequenced);
         advance(end);
         conflict.restoreLater(conflict.needsComparison() ? load(before, all, first) : null);
     }
 
-    /* Returns the number of operations for each path in the messages from a conflict to a sequence number. */
-    private Map<String, Integer> countOperations(StoredBatches stopped, int end) throws ProtocolException {
-        List<MessageDecoder.Envelope> envelopes = new ArrayList<>(stopped.conflictingEnvelopes);
+    /*
+     * Returns the batches for the state before a conflict. The other client has left out the earlier ones of the same
+     * origin, because they were rejected, so the later ones must do without them here as well.
+     */
+    private List<StoredBatch> withoutLeftOut(StoredBatches stopped, int before) throws ProtocolException {
+        List<StoredBatch> all = stopped.rebase(before, before);
+        List<String> ids = new ArrayList<>();
+        all.forEach(batch -> ids.add(batch.id));
+        ids.removeIf(id -> StoredBatch.distance(id, stopped.conflicting.batchId()) <= 0);
+        if (ids.isEmpty()) {
+            return all;
+        }
+        StoredBatches rest = load(before, all, all.size());
+        Withdrawing.repeat(rest.container, ids);
+        rest.container.dispose();
+        for (StoredBatch batch : all) {
+            if (rest.copy.indexOf(batch.id) < 0) {
+                batch.operations.forEach(operation -> stopped.copy.addUnsent(operation, LEFT_OUT));
+            }
+        }
+        stopped.copy.addUnsent(rest.copy.unsent);
+        return rest.copy.batches;
+    }
+
+    /* Passes on the operations from a conflict to a sequence number, each with that of its message. */
+    private void forEachOperation(StoredBatches stopped, int end, BiConsumer<JsonValue, Integer> reader)
+            throws ProtocolException {
+        stopped.conflictingEnvelopes.forEach(envelope -> reader.accept(envelope.value(), stopped.conflictAt));
         ChunkReassembler chunks = new ChunkReassembler();
         for (int next = stopped.conflictAt + 1; next <= end; next++) {
             SequencedMessage message = Objects.requireNonNull(copy.message(next));
             if (message.type() == MessageType.OP
                     && MessageDecoder.decode(message, "", chunks) instanceof MessageDecoder.Content.Envelopes content) {
-                envelopes.addAll(content.envelopes());
+                content.envelopes().forEach(envelope -> reader.accept(envelope.value(), message.sequenceNumber()));
             }
         }
-        Map<String, Integer> counts = new HashMap<>();
-        envelopes.forEach(envelope -> counts.merge(StoredOperation.path(envelope.value()), 1, Integer::sum));
-        return counts;
     }
 
     private StoredBatches load(int sequenceNumber, List<StoredBatch> batches, int count) throws ProtocolException {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Returns {
     static final String DELETED = "Another user has deleted the place of this edit";
     static final String DOUBLED = "Another user may have brought back the same content as this undo";
+    static final String REPLACED = "A restore has replaced the text around this edit";
 
     /** Copies states and takes care of them. A container has one if it has a store or a listener. */
     interface Keeper {
@@ -60,6 +61,8 @@ final class Returns {
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
         boolean rejections;
+        /* The last message whose deletions it can take. */
+        int until = Integer.MAX_VALUE;
         /* Whether an operation was acknowledged since it began, or since the last restore. */
         boolean acknowledged;
 
@@ -164,27 +167,32 @@ final class Returns {
         if (keeping == null) {
             return;
         }
-        if (run != null && run.newest >= container.submissions.latest()) {
+        if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
             run.add(edit, missing);
             return;
         }
         Run begun = new Run(keeping.capture(before), container.submissions.latest());
         begun.add(edit, missing);
+        Run previous = run;
         end();
+        if (previous != null && previous.state.unsent.size() < previous.missing.size()) {
+            // This message may have brought back a place, which the state before it does not show.
+            begun.until = container.sequenceNumber();
+        }
         run = begun;
         keeping.began(begun.state);
     }
 
-    /** Reports that a channel may have the content of an undo twice. */
+    /** Reports that an edit in a channel may not have had its intended effect. */
     @SuppressWarnings("NullAway") // A keeper without a store takes null for the present state.
-    void doubled(Channel channel) {
+    void warn(Channel channel, String reason) {
         if (watches()) {
             // Without a channel, it would rebase the pending batches, which may be on their way.
             Map<Channel, EarlierView> before = new HashMap<>();
             if (container.store == null) {
                 before.put(channel, null);
             }
-            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, DOUBLED), () -> true, before);
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, before);
             endIfDecided();
         }
     }

@@ -118,6 +118,7 @@ final class StoreFormat {
             StoredBatch batch = StoredBatch.read(value);
             copy.batches.add(interrupted ? withoutState(batch) : batch);
         }
+        copy.rejected.addAll(json.optionalArray("rejected").strings());
         if (json.has("unsent")) {
             List<UnsentEdit> unsent = new ArrayList<>();
             for (JsonValue value : json.array("unsent").values()) {
@@ -213,15 +214,16 @@ final class StoreFormat {
      * @param messages  the number of its messages that earlier records have
      * @param batches   the same for its batches, or -1 to replace theirs
      * @param withdrawn the ids of the batches that earlier records have and the copy lacks
+     * @param rejected  the number of its {@link StoredCopy#rejected} ids that earlier records have
      * @param unsent    whether its unsent edits have changed
      */
     static byte[] changes(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
-            boolean unsent) {
-        return Utf8.encode(changesText(number, copy, messages, batches, withdrawn, unsent));
+            int rejected, boolean unsent) {
+        return Utf8.encode(changesText(number, copy, messages, batches, withdrawn, rejected, unsent));
     }
 
     private static String changesText(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
-            boolean unsent) {
+            int rejected, boolean unsent) {
         StringBuilder texts = new StringBuilder("\n");
         JsonWriter writer = begin(number, Outbox.part(copy.messages, messages, copy.messages.size()));
         writer.name("clientId").string(copy.clientId).name("readOnly").bool(copy.readOnly);
@@ -236,6 +238,10 @@ final class StoreFormat {
         }
         if (!withdrawn.isEmpty()) {
             writer.name("withdrawn").value(JsonArray.ofStrings(withdrawn));
+        }
+        if (rejected < copy.rejected.size()) {
+            writer.name("rejected")
+                    .value(JsonArray.ofStrings(Outbox.part(copy.rejected, rejected, copy.rejected.size())));
         }
         writer.name("reset").bool(batches < 0).name("batches").beginArray();
         for (int i = Math.max(0, batches); i < copy.batches.size(); i++) {
@@ -263,14 +269,14 @@ final class StoreFormat {
         for (StoredCopy state : states) {
             boolean returned = !state.unsent.isEmpty();
             String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
-            String changes = changesText(2, state, 0, -1, List.of(), returned);
+            String changes = changesText(2, state, 0, -1, List.of(), 0, returned);
             if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
                 writer.beginArray().number(summary.length()).number(changes.length()).endArray();
                 texts.append(summary).append(changes);
             } else if (returned) {
                 StoredCopy edits = new StoredCopy();
                 edits.unsent = state.unsent;
-                changes = changesText(1, edits, 0, -1, List.of(), true);
+                changes = changesText(1, edits, 0, -1, List.of(), 0, true);
                 writer.beginArray().number(changes.length()).endArray();
                 texts.append(changes);
             }

@@ -5,6 +5,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a container delegates if it is kept in a store on the device. */
@@ -39,9 +40,10 @@ interface StoreHooks {
     /**
      * Called when pending batches have been withdrawn.
      *
-     * @param only the id of the batch if it was only one, and the others have not changed; otherwise null
+     * @param ids   their ids, or none if these do not tell how the others have changed
+     * @param alone whether it was only one, and the others have not changed
      */
-    void withdrawn(@Nullable String only);
+    void withdrawn(List<String> ids, boolean alone);
 
     /** Adds a blob to the document, also without a connection. */
     void uploadBlob(byte[] bytes, Outcome<Handle> outcome);

@@ -52,6 +52,7 @@ final class StoreSlot {
     /* This includes the withdrawn ones. */
     private int batches;
     private int withdrawn;
+    private int rejected;
     /* The size of the first record after the summary, in bytes. */
     private double firstBytes;
     /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
@@ -130,7 +131,8 @@ final class StoreSlot {
     /* Returns a task that notes that the stream has what a copy has now. */
     private Runnable note(StoredCopy source) {
         int[] counts = {source.baseReplacements, source.batchReplacements, source.unsentReplacements,
-            source.messages.size(), source.batches.size() + source.withdrawn.size(), source.withdrawn.size()};
+            source.messages.size(), source.batches.size() + source.withdrawn.size(), source.withdrawn.size(),
+            source.rejected.size()};
         return () -> {
             written = source;
             baseReplacements = counts[0];
@@ -139,6 +141,7 @@ final class StoreSlot {
             messages = counts[3];
             batches = counts[4];
             withdrawn = counts[5];
+            rejected = counts[6];
         };
     }
 
@@ -187,7 +190,7 @@ final class StoreSlot {
         byte[] changes = LogRecord.encode("", state, StoreFormat.changes(number + records.size() + 1, source,
                 whole ? 0 : messages, reset ? -1 : batches - source.withdrawn.size(),
                 reset ? List.of() : Outbox.part(source.withdrawn, withdrawn, source.withdrawn.size()),
-                whole || source.unsentReplacements != unsentReplacements));
+                reset ? 0 : rejected, whole || source.unsentReplacements != unsentReplacements));
         records.add(changes);
         int size = Math.max(changes.length, records.get(0).length);
         if (size > JournalLimits.MAX_RECORD) {
@@ -250,7 +253,7 @@ final class StoreSlot {
         // After this record, a client that still uses the stream without a claim continues in another one.
         state.unsent = false;
         byte[] end = LogRecord.encode("", state,
-                StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, List.of(), true));
+                StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, List.of(), 0, true));
         store.journal.append(stream, version, List.of(end),
                 Outcome.then(done, extent -> store.journal.delete(stream, done)));
     }

@@ -68,6 +68,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     private int unstoredWithdrawals;
     /* The sequence number for which a withdrawal has rebased all batches since they were last sent, or -1. */
     private int rebasedAt = -1;
+    /* While the copy names rejected batches: the result of the last rebase, which it lacks. */
+    private List<PendingBatch> unstored = List.of();
     /* The client whose batch of several messages has been acknowledged partially. */
     private @Nullable String continuing;
     private String acknowledgedBy = "";
@@ -94,6 +96,13 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         if (conflictAt > 0) {
             batch.reference = conflictAt - 1;
         }
+        if (!copy.rejected.isEmpty()) {
+            // The positions of the new batch do not count the rejected ones.
+            List<StoredBatch> stored = new ArrayList<>();
+            unstored.forEach(each -> stored.add(StoredBatch.of(each, each.reference)));
+            copy.replaceBatches(stored);
+        }
+        unstored = List.of();
         copy.batches.add(StoredBatch.of(batch, batch.reference));
         changed(false);
     }
@@ -121,7 +130,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         container.flush();
         container.inbound.withDelayedTasks(() -> {
             if (container.restores.reconcile()) {
-                withdrawn(null);
+                withdrawn(List.of(), false);
             }
         });
         container.flush();
@@ -133,10 +142,13 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
      * includes the withdrawn ones, and the service would have them in another.
      */
     @Override
-    public void withdrawn(@Nullable String only) {
-        if (only == null || !copy.withdraw(only)) {
+    public void withdrawn(List<String> ids, boolean alone) {
+        if (alone && !copy.rejected.isEmpty()) {
+            copy.rejected.addAll(ids);
+            unstored.removeIf(batch -> ids.contains(batch.batchId));
+        } else if (!alone || !copy.withdraw(ids.get(0))) {
             rebasedAt = container.sequenceNumber();
-            rebase(rebasedAt, rebasedAt);
+            rebase(rebasedAt, rebasedAt, ids.isEmpty() ? null : ids);
         }
         changed(true);
         if (owner != null) {
@@ -252,7 +264,12 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
      * @return the batches, which replace those of the copy
      */
     List<StoredBatch> rebase(int at, int reference) {
-        List<StoredBatch> stored = new ArrayList<>();
+        rebase(at, reference, null);
+        return copy.batches;
+    }
+
+    /* Unless `rejected` is null, the copy may get these ids instead of batches that would have to be encoded for it. */
+    private void rebase(int at, int reference, @Nullable List<String> rejected) {
         List<UnsentEdit> dropped = new ArrayList<>();
         submissions.referTo(reference);
         // Restored edits of a tree get ids of this client, which a later batch may have allocated.
@@ -280,19 +297,33 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
             // The messages up to here leave the copy, or count as remote in a replay.
             batch.seen = container.inbound.remoteEditAt > old.seen ? -1 : at;
             submissions.pending.add(batch);
-            StoredBatch rebased = StoredBatch.of(batch, at);
-            // Acknowledged batches leave the copy now. A replay takes them for remote, and must still include them.
-            stored.add(acknowledgedAt > reference ? rebased.movedTo(at, rebased.operations) : rebased);
         }
         submissions.referTo(container.sequenceNumber());
         dropped.addAll(submissions.refused);
         submissions.refused.clear();
         if (!dropped.isEmpty()) {
             copy.keep(copy.atLastEdit());
+        } else if (rejected != null && hasLateEdits()) {
+            copy.rejected.addAll(rejected);
+            unstored = new ArrayList<>(pending);
+            return;
+        }
+        unstored = List.of();
+        List<StoredBatch> stored = new ArrayList<>();
+        for (PendingBatch batch : pending) {
+            StoredBatch rebased = StoredBatch.of(batch, at);
+            origins.add(StoredBatch.origin(rebased.id));
+            // Acknowledged batches leave the copy now. A replay takes them for remote, and must still include them.
+            stored.add(acknowledgedAt > reference ? rebased.movedTo(at, rebased.operations) : rebased);
         }
         copy.replaceBatches(stored);
         copy.addUnsent(dropped);
-        return stored;
+    }
+
+    private boolean hasLateEdits() {
+        boolean[] found = {false};
+        submissions.pending.forEach(operation -> found[0] |= operation instanceof PendingOp.Edit edit && edit.late());
+        return found[0];
     }
 
     @Override
@@ -301,7 +332,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         // On the same connection, withheld operations and blobs have been dealt with.
         if (rebasedAt != container.sequenceNumber() || !clientId.equals(copy.clientId)) {
             sending = true;
-            rebase(container.sequenceNumber(), container.sequenceNumber());
+            rebase(container.sequenceNumber(), container.sequenceNumber(),
+                    copy.rejected.isEmpty() || !clientId.equals(copy.clientId) ? null : List.of());
             sending = false;
         }
         rebasedAt = -1;

@@ -35,6 +35,11 @@ final class StoredCopy {
     List<String> withdrawn = new ArrayList<>();
     /** How many batches were added before the last of these since that replacement, or -1 if there is none. */
     int lastWithdrawn = -1;
+    /**
+     * The ids of the batches that were withdrawn after the last one was added, and remain because the positions in later
+     * ones depend on them.
+     */
+    List<String> rejected = new ArrayList<>();
     int batchReplacements;
 
     /** The edits that cannot be sent, until the application has received them. */
@@ -115,6 +120,7 @@ final class StoredCopy {
     void replaceBatches(List<StoredBatch> all) {
         batches = all;
         withdrawn = new ArrayList<>();
+        rejected = new ArrayList<>();
         lastWithdrawn = -1;
         batchReplacements++;
     }
@@ -209,6 +215,7 @@ final class StoredCopy {
         state.replaceBase(base, start, atStart);
         state.messages = Outbox.part(messages, 0, Math.min(messages.size(), sequenceNumber - start));
         state.batches = new ArrayList<>(batches);
+        state.rejected.addAll(rejected);
         return state;
     }
 

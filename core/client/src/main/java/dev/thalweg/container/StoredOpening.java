@@ -26,7 +26,8 @@ final class StoredOpening {
     final ContainerSchema schema;
     /** What went wrong with the store, to be reported when the document is open. */
     final List<Failure> failures = new ArrayList<>();
-    private boolean repeated;
+    /* The sequence number of the stored state whose container was last replaced before it had opened, or -1. */
+    private int replacedAt = -1;
 
     StoredOpening(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema) {
         this.store = store;
@@ -222,6 +223,7 @@ final class StoredOpening {
                 online.accept(loaded);
                 return;
             }
+            int storedAt = copy.end();
             StoredContainer stored = new StoredContainer(this, own, taken, copy, restored.container, restored);
             restored.container.connect();
             PartAdditions.complete(restored.container, false, new Outcome<>() {
@@ -233,11 +235,11 @@ final class StoredOpening {
                 @Override
                 public void failed(Failure failure) {
                     stored.whenClosed(() -> {
-                        if (stored.container() == restored.container || repeated) {
+                        if (stored.container() == restored.container || storedAt <= replacedAt) {
                             outcome.failed(failure);
                         } else {
                             // The container was replaced while it waited for its objects. The store has the new one.
-                            repeated = true;
+                            replacedAt = storedAt;
                             open(online, outcome);
                         }
                     });

@@ -85,6 +85,10 @@ final class StoredOperation {
         return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic, 0) : this;
     }
 
+    StoredOperation undoing(int sequenceNumber) {
+        return new StoredOperation(kind, text, metadata, bytes, automatic, sequenceNumber);
+    }
+
     /** Returns the envelope, or an empty object if it is invalid. */
     JsonObject envelope() {
         try {

@@ -230,7 +230,11 @@ final class Submissions implements BatchOrder {
 
     private void sendTogether(List<PendingOp> operations, @Nullable String batchId) {
         StoreHooks store = container.store;
-        PendingBatch batch = new PendingBatch(operations, store == null ? batchId : store.nextBatchId());
+        // A part is added before a store follows the container, and a store recognizes batches only by their ids.
+        PendingBatch batch = new PendingBatch(operations, store != null ? store.nextBatchId()
+                : operations.size() == 2 && operations.get(1) instanceof PendingOp.Alias alias
+                        ? RecentBatches.id(alias.storeId(), 1)
+                        : batchId);
         batch.reference = reference();
         batch.seen = batch.reference;
         batch.number = ++made;
@@ -408,8 +412,8 @@ final class Submissions implements BatchOrder {
         int keys = typing.together(batches);
         for (int next = 0; next < batches.size();) {
             boolean typed = next == 0 && keys > 1;
-            List<PendingBatch> parts = new ArrayList<>();
-            List<PendingOp> operations = new ArrayList<>();
+            List<PendingBatch> parts = new ArrayList<>(1);
+            List<PendingOp> operations = new ArrayList<>(1);
             String id = batches.get(next).batchId;
             int bytes = 0;
             do {

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * That takes time in proportion to all pending batches. If there are many, two shortcuts keep a series of rejections from
  * taking quadratic time. A batch on which no other depends is removed alone. And if the token does not permit a part, all
- * batches that edit this part are removed at once, because the service would reject each.
+ * batches that edit this part are removed at once, because the service would reject each. Otherwise most of the time would
+ * go into encoding and storing the later batches, which trees put off; see PendingOp.Edit.late and StoredCopy.rejected.
  */
 final class Withdrawing {
     /** The number of pending batches above which the shortcuts are taken. */
@@ -55,7 +56,14 @@ final class Withdrawing {
     private final List<PendingOp> others = new ArrayList<>();
     private final List<String> lostPaths = new ArrayList<>();
     /* The allocations of withdrawn batches. Later batches use their ids, and other clients accept no gap. */
-    private List<PendingOp> allocations = new ArrayList<>();
+    private final List<PendingOp> allocations = new ArrayList<>();
+
+    /* The ids of the batches that a store names as rejected, or null. */
+    private @Nullable List<String> stored;
+    /* Whether the ids of the withdrawn batches are enough to repeat the withdrawal. */
+    private boolean repeatable = true;
+    /* Whether a move in a tree is withdrawn, which may have brought back a removed node. */
+    private boolean moved;
 
     private Withdrawing(Container container) {
         this.container = container;
@@ -79,6 +87,13 @@ final class Withdrawing {
         container.submissions.notifyIfSaved();
     }
 
+    /** Withdraws the batches of {@link StoredCopy#rejected}, which have been reported already. */
+    static void repeat(Container container, List<String> ids) {
+        Withdrawing withdrawing = new Withdrawing(container);
+        withdrawing.stored = ids;
+        container.inbound.withDelayedTasks(() -> withdrawing.withdraw(null, 0));
+    }
+
     private void withdraw(@Nullable Rejection rejection, int count) {
         String reason = rejection == null ? null : rejection.reason();
         if (reason != null) {
@@ -94,15 +109,23 @@ final class Withdrawing {
             submissions.pending.forEach(this::note);
         }
         List<PendingBatch> batches = alone == null ? submissions.takeSeparately() : List.of(alone);
+        List<String> ids = new ArrayList<>();
         int newest = 0;
         for (int i = 0; i < batches.size(); i++) {
             PendingBatch batch = batches.get(i);
             List<Integer> indexes = indexes(batch);
             boolean rejected = i < count || forbidden != null && forbidden == forbidden(batch);
-            if (reason == null || rejected || !keep(batch, indexes)) {
+            String id = String.valueOf(batch.batchId);
+            boolean discarded = stored == null ? reason == null : stored.contains(id);
+            if (discarded || rejected || !keep(batch, indexes)) {
+                ids.add(id);
                 remove(batch, indexes, rejected && reason != null ? reason : NEEDS);
                 newest = Math.max(newest, batch.number);
             }
+        }
+        if (alone != null && !allocations.isEmpty()) {
+            submissions.pending.precede(allocations);
+            allocations.clear();
         }
         channels.values().forEach(channel -> {
             if (channel.withdrawal != null) {
@@ -113,7 +136,7 @@ final class Withdrawing {
             submissions.returns.rejected(edits, newestAffected(batches, newest));
         }
         if (container.store != null) {
-            container.store.withdrawn(alone == null ? null : alone.batchId);
+            container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
         }
         others.addAll(allocations);
         for (int i = others.size() - 1; i >= 0; i--) {
@@ -137,7 +160,7 @@ final class Withdrawing {
         deletions.renew();
         int newest = withdrawn;
         for (PendingBatch batch : batches) {
-            if (batch.number > newest && (undoes(batch) || deletions.editsDetached(batch))) {
+            if (batch.number > newest && (moved || undoes(batch) || deletions.editsDetached(batch))) {
                 newest = batch.number;
             }
         }
@@ -165,11 +188,21 @@ final class Withdrawing {
         if (!submissions.pending.intact || first.parts.size() > 1) {
             return false;
         }
+        boolean allocates = false;
+        boolean late = false;
         for (PendingOp operation : first.operations) {
-            if (!(operation instanceof PendingOp.Edit edit) || edit.owner().quarantine() != null) {
+            if (operation instanceof PendingOp.Edit edit && edit.owner().quarantine() == null) {
+                late |= edit.owner().encodesLate();
+                note(operation);
+            } else if (operation instanceof PendingOp.Allocate) {
+                allocates = true;
+            } else {
                 return false;
             }
-            note(operation);
+        }
+        // The next batch gets the allocation, so a store must not take it for unchanged.
+        if (allocates && !late) {
+            return false;
         }
         for (Map.Entry<Channel, Edited> entry : channels.entrySet()) {
             SharedObject<?, ?> object = entry.getKey().object();
@@ -209,7 +242,7 @@ final class Withdrawing {
 
     /* Returns the index of each operation among those of its channel. */
     private List<Integer> indexes(PendingBatch batch) {
-        List<Integer> indexes = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>(1);
         for (PendingOp operation : batch.operations) {
             Edited channel = edited(operation);
             indexes.add(channel == null ? -1 : channel.next++);
@@ -237,12 +270,13 @@ final class Withdrawing {
                     return false;
                 } else if (again != edit.operation()) {
                     operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()),
-                            edit.undoes());
+                            edit.undoes(), false);
                 }
+                repeatable &= again == edit.operation() && (edit.owner().recognizes() || again.repeatable(false));
             }
             kept.add(operation);
         }
-        allocations = new ArrayList<>();
+        allocations.clear();
         submissions.pending.add(batch.unsent(kept, batch.batchId));
         return true;
     }
@@ -255,7 +289,7 @@ final class Withdrawing {
         used.add(UnsentEdit.of(operation, "").path());
         // The edit of a tree has copies of removed nodes, which are written anew without the withdrawn edits.
         String copies = operation.owner() instanceof Channel channel && channel.recognizes() ? "refreshers" : null;
-        for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.text()))) {
+        for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.knownText()))) {
             used.add(handle.path());
         }
         for (String path : used) {
@@ -278,6 +312,7 @@ final class Withdrawing {
             Edited channel = edited(operation);
             if (channel != null && operation.owner() instanceof Channel owner) {
                 owner.withdrawn();
+                moved |= owner.recognizes() && operation.knownText().contains("\"moveIn\"");
                 SharedObject<?, ?> object = owner.object();
                 if (channel.withdrawal == null && object != null && owner.quarantine() == null) {
                     channel.from = indexes.get(i);

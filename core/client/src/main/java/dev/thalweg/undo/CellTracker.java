@@ -28,10 +28,12 @@ final class CellTracker extends KeyedTracker<CellOperation> {
 
     @Override
     void remote(CellOperation operation) {
-        WriteHistory history = history(VALUE);
-        if (history != null) {
-            remote(history, value(operation));
-        }
+        remote(VALUE, value(operation));
+    }
+
+    @Override
+    void untracked(CellOperation operation) {
+        untracked(VALUE, value(operation));
     }
 
     @Override

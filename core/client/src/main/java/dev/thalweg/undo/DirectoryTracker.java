@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +53,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
                 if (directory != null) {
                     directory.forEach((key, value) -> locations.add(location(clear.path(), key)));
                 }
-                for (WriteHistory history : historiesWithin(clear.path())) {
-                    if (path(history.location).equals(clear.path())) {
-                        locations.add(history.location);
-                    }
-                }
+                forEachIn(clear.path(), history -> locations.add(history.location));
                 yield pendingClear(clear.path(), locations);
             }
             case DirectoryOperation.CreateSubDirectory create -> new PendingPart(manager.step(),
@@ -83,6 +79,15 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     }
 
     @Override
+    void untracked(DirectoryOperation operation) {
+        if (deletions.isEmpty() && operation instanceof DirectoryOperation.Set set) {
+            untracked(location(set.path(), set.key()), set.value());
+        } else if (deletions.isEmpty() && operation instanceof DirectoryOperation.Delete delete) {
+            untracked(location(delete.path(), delete.key()), null);
+        }
+    }
+
+    @Override
     void remote(DirectoryOperation operation) {
         boolean deleted = false;
         boolean restored = false;
@@ -103,13 +108,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         switch (operation) {
             case DirectoryOperation.Set set -> remote(location(set.path(), set.key()), set.value());
             case DirectoryOperation.Delete delete -> remote(location(delete.path(), delete.key()), null);
-            case DirectoryOperation.Clear clear -> {
-                for (WriteHistory history : historiesWithin(clear.path())) {
-                    if (path(history.location).equals(clear.path())) {
-                        remote(history, null);
-                    }
-                }
-            }
+            case DirectoryOperation.Clear clear -> forEachIn(clear.path(), history -> remote(history, null));
             case DirectoryOperation.CreateSubDirectory create -> {
                 CreationPart part = created.get(join(create.path(), create.name()));
                 if (part != null) {
@@ -119,11 +118,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             case DirectoryOperation.DeleteSubDirectory delete -> deleted(delete.path(), delete.name());
         }
         if (restored) {
-            for (WriteHistory history : historiesWithin(operation.path())) {
-                if (path(history.location).equals(operation.path())) {
-                    repair(history);
-                }
-            }
+            forEachIn(operation.path(), this::repair);
         }
     }
 
@@ -178,6 +173,14 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
     /** Returns the histories of the keys in a directory and its subdirectories. */
     private Iterable<WriteHistory> historiesWithin(String path) {
         return path.equals("/") ? all() : below.getOrDefault(path, Set.of());
+    }
+
+    private void forEachIn(String directory, Consumer<WriteHistory> visitor) {
+        for (WriteHistory history : historiesWithin(directory)) {
+            if (path(history.location).equals(directory)) {
+                visitor.accept(history);
+            }
+        }
     }
 
     /* The undo of a later deletion must not bring the value back. */
@@ -290,10 +293,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
                 Write previousTop = history.top;
                 if (previousTop.step == null) {
                     back.add(() -> history.top = previousTop);
-                    history.top = new Write(read(history.location), null, null);
-                    if (Objects.equals(history.top.value, top.value)) {
-                        history.top = top;
-                    }
+                    setTop(history, top);
                 }
             });
             return null;
@@ -443,7 +443,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         return path.equals("/") ? path + name : path + "/" + name;
     }
 
-    private static boolean within(String path, String above) {
+    static boolean within(String path, String above) {
         return path.equals(above) || path.startsWith(above + "/");
     }
 }

@@ -347,6 +347,17 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         }
     }
 
+    /** Records an {@linkplain #untracked untracked} write, which replaces the remote ones that have arrived before it. */
+    final void untracked(String location, @Nullable JsonValue value) {
+        WriteHistory history = histories.get(location);
+        if (history != null) {
+            history.untracked = null;
+            if (history.displaced) {
+                history.addRemote(new Write(value, null, null));
+            }
+        }
+    }
+
     /** Returns whether a pending operation writes a location, and so hides remote writes. */
     final boolean isPending(String location) {
         WriteHistory history = histories.get(location);

@@ -4,6 +4,7 @@ import dev.thalweg.dds.map.MapOperation;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,28 @@ final class MapTracker extends KeyedTracker<MapOperation> {
     }
 
     @Override
+    void untracked(MapOperation operation) {
+        switch (operation) {
+            case MapOperation.Set set -> untracked(set.key(), set.value());
+            case MapOperation.Delete delete -> untracked(delete.key(), null);
+            case MapOperation.Clear clear -> locations().forEach(key -> untracked(key, null));
+        }
+    }
+
+    @Override
+    void untrackedWithdrawn(Object operation) {
+        for (String key : operation instanceof MapOperation.Set set ? List.of(set.key())
+                : operation instanceof MapOperation.Delete delete ? List.of(delete.key()) : locations()) {
+            remote(key, restores.sequenced.apply(key));
+        }
+    }
+
+    @Override
+    void historyChanged(WriteHistory history, boolean added) {
+        history.untracked = map.pending(history.location) && !isPending(history.location) ? history.top : null;
+    }
+
+    @Override
     @Nullable
     JsonValue read(String location) {
         return map.get(location);
@@ -61,7 +84,8 @@ final class MapTracker extends KeyedTracker<MapOperation> {
     void write(String location, @Nullable JsonValue value) {
         // A redo counts as a new write, and so does the return to a write that is still pending.
         WriteHistory history = requireHistory(location);
-        restores.undoing(history.restoredByUndo && history.top.operation == null ? Integer.MAX_VALUE : 0, () -> {
+        boolean pending = history.top.operation != null || history.top == history.untracked;
+        restores.undoing(history.restoredByUndo && !pending ? Integer.MAX_VALUE : 0, () -> {
             if (value == null) {
                 map.delete(location);
             } else {

@@ -1,6 +1,5 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.matrix.MatrixOperation;
 import dev.thalweg.dds.matrix.Revertible;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -18,14 +17,9 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
                 : new PendingPart(manager.step(), new MatrixPart(operation.revertible()));
     }
 
-    @Override
-    void remote(MatrixOperation operation) {
-        // A revertible follows remote edits by itself.
-    }
-
     private final class MatrixPart extends RevertiblePart<Revertible> {
         MatrixPart(Revertible first) {
-            super(MatrixTracker.this, "cells", first);
+            super(MatrixTracker.this, "cells", first, Revertible::undoable, Revertible::discard);
         }
 
         @Override
@@ -34,16 +28,6 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
             if (redo != null) {
                 next.accept(redo);
             }
-        }
-
-        @Override
-        void discard(Revertible revertible) {
-            revertible.discard();
-        }
-
-        @Override
-        Undoable undoable(Revertible revertible) {
-            return revertible.undoable();
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,25 +13,31 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the structure's revertible
  */
 abstract class RevertiblePart<R> extends Part {
-    private R last;
+    R last;
     /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
-    private @Nullable R replaced;
+    @Nullable
+    R replaced;
+    private final Function<R, Undoable> undoable;
+    private final Consumer<R> discard;
 
-    RevertiblePart(Tracker<?> tracker, String what, R first) {
+    RevertiblePart(Tracker<?> tracker, String what, R first, Function<R, Undoable> undoable, Consumer<R> discard) {
         super(tracker, what);
         last = first;
+        this.undoable = undoable;
+        this.discard = discard;
     }
 
     /** Reverts an operation, and passes on the revertible of the new operation if there is one. */
     abstract void revert(R revertible, Consumer<R> next);
 
-    abstract void discard(R revertible);
-
-    abstract Undoable undoable(R revertible);
+    /** Called if that has made no operation. A redo must not revert the edit that an undo has skipped. */
+    void skipped() {
+        discard.accept(last);
+    }
 
     @Override
     final boolean isBlocked() {
-        return undoable(last).blocked();
+        return undoable.apply(last).blocked();
     }
 
     @Override
@@ -41,7 +48,7 @@ abstract class RevertiblePart<R> extends Part {
             replaced = reverted;
             last = next;
             back.add(() -> {
-                discard(next);
+                discard.accept(next);
                 last = reverted;
                 replaced = null;
             });
@@ -49,8 +56,7 @@ abstract class RevertiblePart<R> extends Part {
         if (replaced != null) {
             return null;
         }
-        // Otherwise a redo would revert the edit that this undo has skipped.
-        discard(reverted);
+        skipped();
         return Reason.GONE;
     }
 
@@ -62,12 +68,12 @@ abstract class RevertiblePart<R> extends Part {
     @Override
     final void forget() {
         discardReplaced();
-        discard(last);
+        discard.accept(last);
     }
 
     private void discardReplaced() {
         if (replaced != null) {
-            discard(replaced);
+            discard.accept(replaced);
             replaced = null;
         }
     }

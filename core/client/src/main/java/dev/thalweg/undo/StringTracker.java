@@ -1,6 +1,5 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.string.Revertible;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringOperation;
@@ -51,14 +50,9 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
         return (redo ? manager.redoOperation() : manager.undoOperation()).done() > 0;
     }
 
-    @Override
-    void remote(StringOperation operation) {
-        // A revertible follows remote edits by itself.
-    }
-
     private final class StringPart extends RevertiblePart<Revertible> {
         StringPart(Revertible first) {
-            super(StringTracker.this, "text", first);
+            super(StringTracker.this, "text", first, Revertible::undoable, Revertible::discard);
         }
 
         @Override
@@ -70,16 +64,6 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
                     next.accept(((StringOperation) operation).revertible());
                 }
             }, revertible::revert);
-        }
-
-        @Override
-        void discard(Revertible revertible) {
-            revertible.discard();
-        }
-
-        @Override
-        Undoable undoable(Revertible revertible) {
-            return revertible.undoable();
         }
     }
 }

@@ -25,27 +25,16 @@ final class Subtree {
      * @param here the path of the deleted directory
      */
     void apply(DirectoryOperation operation, String here) {
+        Subtree at = at(operation.path(), here);
+        if (at == null) {
+            return;
+        }
         switch (operation) {
-            case DirectoryOperation.Set set -> put(set.path(), set.key(), set.value(), here);
-            case DirectoryOperation.Delete delete -> put(delete.path(), delete.key(), null, here);
-            case DirectoryOperation.Clear clear -> {
-                Subtree at = at(clear.path(), here);
-                if (at != null) {
-                    at.values.clear();
-                }
-            }
-            case DirectoryOperation.CreateSubDirectory create -> {
-                Subtree at = at(create.path(), here);
-                if (at != null) {
-                    at.children.putIfAbsent(create.name(), new Subtree());
-                }
-            }
-            case DirectoryOperation.DeleteSubDirectory delete -> {
-                Subtree at = at(delete.path(), here);
-                if (at != null) {
-                    at.children.remove(delete.name());
-                }
-            }
+            case DirectoryOperation.Set set -> at.values.put(set.key(), set.value());
+            case DirectoryOperation.Delete delete -> at.values.remove(delete.key());
+            case DirectoryOperation.Clear clear -> at.values.clear();
+            case DirectoryOperation.CreateSubDirectory create -> at.children.putIfAbsent(create.name(), new Subtree());
+            case DirectoryOperation.DeleteSubDirectory delete -> at.children.remove(delete.name());
         }
     }
 
@@ -61,13 +50,8 @@ final class Subtree {
 
     /** Returns whether another subtree has the same keys, values and subdirectories. */
     boolean same(Subtree other) {
-        if (values.size() != other.values.size() || children.size() != other.children.size()) {
+        if (!values.equals(other.values) || children.size() != other.children.size()) {
             return false;
-        }
-        for (Map.Entry<String, JsonValue> entry : values.entrySet()) {
-            if (!entry.getValue().equals(other.values.get(entry.getKey()))) {
-                return false;
-            }
         }
         for (Map.Entry<String, Subtree> entry : children.entrySet()) {
             Subtree child = other.children.get(entry.getKey());
@@ -79,10 +63,7 @@ final class Subtree {
     }
 
     private @Nullable Subtree at(String path, String here) {
-        if (path.equals(here)) {
-            return this;
-        }
-        if (!path.startsWith(here + "/")) {
+        if (!DirectoryTracker.within(path, here)) {
             return null;
         }
         Subtree at = this;

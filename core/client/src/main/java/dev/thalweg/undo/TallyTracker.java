@@ -37,14 +37,9 @@ final class TallyTracker extends Tracker<OrMapOperation> {
         KeyPart(String key) {
             super(TallyTracker.this, key);
             this.key = key;
-            KeyState known = keys.get(key);
-            if (known == null) {
-                known = new KeyState();
-                keys.put(key, known);
-            }
-            known.references++;
-            this.state = known;
-            this.remoteCount = known.remoteCount;
+            state = keys.computeIfAbsent(key, absent -> new KeyState());
+            state.references++;
+            remoteCount = state.remoteCount;
         }
 
         @Override

@@ -81,8 +81,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     /** Records how to undo an operation of the application. */
     abstract PendingEdit record(O operation);
 
-    /** Processes a remote operation. */
-    abstract void remote(O operation);
+    /** Processes a remote operation. The revertibles of strings, matrices and trees follow these by themselves. */
+    void remote(O operation) {}
 
     /**
      * Returns whether an operation of a restore can be recorded like one that this client makes now. Pending operations
@@ -167,14 +167,21 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         }
         localClient = clientId;
         PendingEdit oldest = oldest();
-        // Operations that were submitted before the channel was tracked are acknowledged as well.
         if (oldest != null && oldest.current == operation) {
             pendingEdits.removeFirst();
             oldest.done = true;
             forgetDoneReverts();
             oldest.completed();
+        } else {
+            untracked(operation);
         }
     }
+
+    /** Called when an operation is acknowledged that was pending before the channel was tracked, as after a reload. */
+    void untracked(O operation) {}
+
+    /** Called when such an operation is withdrawn instead. */
+    void untrackedWithdrawn(Object operation) {}
 
     /** Called after each remote operation, which may have blocked steps. */
     final void received() {
@@ -227,8 +234,10 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         manager.withdrawing.add(this);
         List<Object> reverting = new ArrayList<>();
         Part part = null;
+        boolean tracked = false;
         for (PendingEdit edit : pendingEdits) {
             if (edit.current == operation && !edit.done) {
+                tracked = true;
                 edit.withdrawing = true;
                 edit.withdrawing();
                 part = edit.part;
@@ -238,6 +247,8 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         }
         if (part != null) {
             part.withdrawn = true;
+        } else if (!tracked) {
+            untrackedWithdrawn(operation);
         }
         return reverting;
     }

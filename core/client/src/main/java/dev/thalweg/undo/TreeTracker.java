@@ -6,8 +6,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.undo.UndoOutcome.Reason;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,8 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     private final SharedTree tree;
     /* The step of the latest commit. Only the commits of this step can still be rolled back. */
     private @Nullable Step latest;
-    /* The part whose undo or redo is being committed. */
-    private @Nullable TreePart reverting;
+    /* Receives the undo or redo that is being committed. */
+    private @Nullable Consumer<TreeCommit> reverting;
 
     TreeTracker(UndoRedoStackManager manager, SharedTree tree) {
         super(manager, tree);
@@ -45,11 +44,6 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     }
 
     @Override
-    void remote(ChannelOperation operation) {
-        // A commit refers to nodes, so it follows remote edits by itself.
-    }
-
-    @Override
     void recordRestore(Object edit) {
         if (edit instanceof TreeCommit commit) {
             inRestoreStep(() -> add(commit));
@@ -58,10 +52,10 @@ final class TreeTracker extends Tracker<ChannelOperation> {
 
     private void add(TreeCommit commit) {
         commit.retain();
-        TreePart part = reverting;
-        if (part != null && commit.kind() != TreeCommit.Kind.EDIT) {
+        Consumer<TreeCommit> next = reverting;
+        if (next != null && commit.kind() != TreeCommit.Kind.EDIT) {
             reverting = null;
-            part.last = commit;
+            next.accept(commit);
         } else {
             Step step = manager.step();
             step.parts.add(new TreePart(commit));
@@ -101,70 +95,31 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         }
     }
 
-    private final class TreePart extends Part {
-        TreeCommit last;
-        /* Kept until the next undo or redo, because the transaction that has replaced it may be rolled back. */
-        @Nullable
-        TreeCommit replaced;
-
+    private final class TreePart extends RevertiblePart<TreeCommit> {
         TreePart(TreeCommit first) {
-            super(TreeTracker.this, "nodes");
-            last = first;
+            super(TreeTracker.this, "nodes", first, TreeCommit::undoable, TreeCommit::release);
         }
 
         @Override
-        @Nullable
-        Reason revert(List<Runnable> back) {
-            releaseReplaced();
-            TreeCommit reverted = last;
-            if (!reverted.revertible()) {
-                return Reason.GONE;
-            }
-            replaced = reverted;
-            back.add(() -> {
-                if (last != reverted) {
-                    last.release();
-                }
-                last = reverted;
-                replaced = null;
-            });
-            reverting = this;
+        void revert(TreeCommit commit, Consumer<TreeCommit> next) {
+            reverting = next;
             try {
-                reverted.revert();
+                if (commit.revertible()) {
+                    commit.revert();
+                }
             } finally {
                 reverting = null;
             }
-            // Without a new commit, a schema change of another client has dropped the edit.
-            return last == reverted ? Reason.GONE : null;
         }
 
         @Override
-        @Nullable
-        Reason reapply(List<Runnable> back) {
-            return revert(back);
+        void skipped() {
+            // A schema change of another client has dropped the edit. If released, it would count as withdrawn.
         }
 
         @Override
         boolean isWithdrawn() {
             return !last.revertible();
-        }
-
-        @Override
-        boolean isBlocked() {
-            return last.undoable().blocked();
-        }
-
-        @Override
-        void forget() {
-            releaseReplaced();
-            last.release();
-        }
-
-        private void releaseReplaced() {
-            if (replaced != null) {
-                replaced.release();
-                replaced = null;
-            }
         }
     }
 }

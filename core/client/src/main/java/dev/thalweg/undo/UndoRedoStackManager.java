@@ -95,8 +95,7 @@ public final class UndoRedoStackManager {
      *                               channels
      */
     public Subscription track(SharedMap map) {
-        MapTracker tracker = new MapTracker(this, map);
-        return tracked(tracker, map.driver().observe(tracker));
+        return tracked(new MapTracker(this, map));
     }
 
     /**
@@ -104,36 +103,27 @@ public final class UndoRedoStackManager {
      * subdirectories.
      */
     public Subscription track(SharedDirectory directory) {
-        DirectoryTracker tracker = new DirectoryTracker(this, directory);
-        return tracked(tracker, directory.driver().observe(tracker));
+        return tracked(new DirectoryTracker(this, directory));
     }
 
     /** Records this client's edits of a cell. */
     public Subscription track(SharedCell cell) {
-        CellTracker tracker = new CellTracker(this, cell);
-        return tracked(tracker, cell.driver().observe(tracker));
+        return tracked(new CellTracker(this, cell));
     }
 
     /** Records this client's increments of a counter. */
     public Subscription track(SharedCounter counter) {
-        CounterTracker tracker = new CounterTracker(this, counter);
-        return tracked(tracker, counter.driver().observe(tracker));
+        return tracked(new CounterTracker(this, counter));
     }
 
     /** Records this client's edits of an OR-map of either mode. */
     public Subscription track(SharedOrMap map) {
-        if (map.mode() == OrMapMode.REGISTER) {
-            RegisterTracker tracker = new RegisterTracker(this, map);
-            return tracked(tracker, map.driver().observe(tracker));
-        }
-        TallyTracker tracker = new TallyTracker(this, map);
-        return tracked(tracker, map.driver().observe(tracker));
+        return tracked(map.mode() == OrMapMode.REGISTER ? new RegisterTracker(this, map) : new TallyTracker(this, map));
     }
 
     /** Records this client's edits of a string and of its intervals. */
     public Subscription track(SharedString string) {
-        StringTracker tracker = new StringTracker(this, string);
-        return tracked(tracker, string.driver().observe(tracker));
+        return tracked(new StringTracker(this, string));
     }
 
     /**
@@ -153,8 +143,7 @@ public final class UndoRedoStackManager {
 
     /** Records this client's edits of a matrix. An undo puts a cell's value back even if others have changed it. */
     public Subscription track(SharedMatrix matrix) {
-        MatrixTracker tracker = new MatrixTracker(this, matrix);
-        return tracked(tracker, matrix.driver().observe(tracker));
+        return tracked(new MatrixTracker(this, matrix));
     }
 
     /**
@@ -198,9 +187,8 @@ public final class UndoRedoStackManager {
 
     /** Removes all steps. */
     public void clear() {
-        undo.forEach(Step::forget);
-        undo.clear();
-        clearRedo();
+        forget(undo);
+        forget(redo);
         release();
         tell();
     }
@@ -381,7 +369,7 @@ public final class UndoRedoStackManager {
         UndoOutcome outcome = new UndoOutcome(step.parts.size() - skipped.size(), skipped);
         if (revert && steps != stepsBefore) {
             // A listener has submitted an edit, which clears the redo stack like any new step.
-            clearRedo();
+            forget(redo);
             tell();
         }
         return outcome;
@@ -400,14 +388,13 @@ public final class UndoRedoStackManager {
         }
     }
 
-    private void clearRedo() {
-        redo.forEach(Step::forget);
-        redo.clear();
+    private static void forget(ArrayDeque<Step> stack) {
+        stack.forEach(Step::forget);
+        stack.clear();
     }
 
     private void release() {
-        cleared.forEach(Step::forget);
-        cleared.clear();
+        forget(cleared);
         if (evicted != null) {
             evicted.forget();
             evicted = null;
@@ -439,6 +426,10 @@ public final class UndoRedoStackManager {
             lastEvent = now;
             listeners.tell(now);
         }
+    }
+
+    private static <O> Subscription tracked(Tracker<O> tracker) {
+        return tracked(tracker, tracker.channel.driver().observe(tracker));
     }
 
     private static Subscription tracked(Tracker<?> tracker, Subscription subscription) {

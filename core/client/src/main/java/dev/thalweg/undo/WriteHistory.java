@@ -18,6 +18,11 @@ final class WriteHistory {
     String lastRemoteClient = "";
     /** Whether the last local operation was an undo or a repair. */
     boolean restoredByUndo;
+    /** The first write while it is pending, if it was made before the channel was tracked. */
+    @Nullable
+    Write untracked;
+    /** Whether another write has taken the place of the first one. */
+    boolean displaced;
 
     /** A write. Writes are compared by identity, because their values may be equal. */
     static final class Write {
@@ -61,6 +66,7 @@ final class WriteHistory {
 
     /** Adds a remote write: on top, or below this client's pending writes if there are any. */
     void addRemote(Write theirs) {
+        displaced = true;
         if (top.operation == null) {
             top = theirs;
         } else {

@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -14,8 +15,10 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackLink;
@@ -24,6 +27,8 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.undo.UndoRedoStackManager;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -156,6 +161,92 @@ class RejectionRunTest {
         }
         assertThat(front.rejections).isEqualTo(375);
         assertThat(written[1]).isLessThan(6 * written[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRejectionNeitherEncodesNorStoresTheLaterEditsOfATree(boolean stored) {
+        Container container = stored ? program.container() : author.container;
+        TreeNode list = list(container);
+        new UndoRedoStackManager(container).track(get(container, SharedTree.TYPE));
+        container.onReturnedWork(work -> {});
+        container.onRejectedEdit(edit -> {
+            if (front.rejections % 10 == 0) {
+                get(other.container, SharedTree.TYPE).root().insert(0, items("remote"));
+            }
+        });
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long[] allocated = new long[2];
+        long[] written = new long[2];
+        for (int round = 0; round < 2; round++) {
+            allocated[round] -= threads.getCurrentThreadAllocatedBytes();
+            written[round] -= device.written;
+            offline(container, 60 << 2 * round, i -> list.insert(list.size(), items(i % 4 == 0 ? "k" : "forbidden")));
+            allocated[round] += threads.getCurrentThreadAllocatedBytes();
+            written[round] += device.written;
+        }
+        assertThat(front.rejections).isEqualTo(225);
+        assertThat(snapshots(other.container)).isEqualTo(snapshots(container));
+        assertThat(allocated[1]).isLessThan(6 * allocated[0]);
+        assertThat(written[1]).isLessThanOrEqualTo(6 * written[0]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void thePermittedEditsOfATreeKeepTheirOrderAcrossACrashBetweenRejections(int seed) {
+        Random random = new Random(seed);
+        Container container = program.container();
+        TreeNode list = list(container);
+        List<String> expected = new ArrayList<>();
+        IntConsumer insert = i -> {
+            int index = random.nextInt(list.size() + 1);
+            String item = (i < 60 && random.nextBoolean() ? "forbidden" : "v") + i;
+            list.insert(i < 60 ? index : 0, items(item));
+            expected.add(i < 60 ? index : 0, item);
+        };
+        container.onRejectedEdit(edit -> {
+            if (seed % 2 == 1 && program.rejected.size() == 4) {
+                insert.accept(60);
+            }
+            program.killed |= program.rejected.size() == 5 + seed;
+        });
+        offline(container, 60, insert);
+        program.kill();
+        Device.Program next = device.open(true);
+        rig.service.advance(60_000);
+
+        // The store lacks at most the last rejection.
+        assertThat(next.rejected).isNotEmpty().hasSizeLessThanOrEqualTo(
+                (int) expected.stream().filter(item -> item.startsWith("forbidden")).count() - 4 - seed);
+        expected.removeIf(item -> item.startsWith("forbidden"));
+        assertThat(get(other.container, SharedTree.TYPE).snapshot()).isEqualTo(JsonArray.ofStrings(expected))
+                .isEqualTo(get(next.container(), SharedTree.TYPE).snapshot());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30})
+    void theElementsOfOneEditOnBothSidesOfARejectedOneKeepTheirOrder(int edits) {
+        TreeNode list = list(author.container);
+        offline(author.container, edits, i -> list.tree().transaction(() -> {
+            list.insert(0, items(i == 2 ? "left" : "forbidden"));
+            if (i == 2) {
+                list.insert(2, items("right"));
+            }
+        }));
+        assertThat(list.tree().snapshot()).isEqualTo(JsonArray.ofStrings(List.of("left", "right")));
+    }
+
+    private TreeNode list(Container container) {
+        SharedTree tree = get(container, SharedTree.TYPE);
+        offline(container, 1, i -> tree.initialize(
+                new TreeSchema(FieldSchema.required("list"),
+                        Map.of("list", new NodeSchema.ArrayNode(List.of(TreeSchema.STRING)))),
+                new TreeContent.Elements("list", List.of())));
+        return tree.root();
+    }
+
+    private static List<TreeContent> items(String text) {
+        return List.of(TreeContent.of(text));
     }
 
     @Test

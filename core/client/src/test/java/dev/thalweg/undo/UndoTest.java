@@ -27,7 +27,10 @@ import dev.thalweg.undo.UndoOutcome.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests undo for each DDS. {@link UndoRandomTest} tests races. */
 class UndoTest {
@@ -136,6 +139,36 @@ class UndoTest {
         assertThat(cell.get()).isEqualTo(of(9));
         undo.redoOperation();
         assertThat(cell.get()).isEqualTo(of(1));
+    }
+
+    /** The edits from a store are pending before there is an undo stack. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void undoKeepsAWriteThatWasPendingBeforeTracking(boolean offline) {
+        BiConsumer<Container, Integer> write = (container, value) -> container.runTransaction(() -> {
+            container.object("map", SharedMap.TYPE).set("a", of(value));
+            container.object("directory", SharedDirectory.TYPE).set("a", of(value));
+            container.object("cell", SharedCell.TYPE).set(of(value));
+        });
+        myLink.cut();
+        write.accept(mine, 1);
+        undo.track(mine.object("map", SharedMap.TYPE));
+        undo.track(mine.object("directory", SharedDirectory.TYPE));
+        undo.track(mine.object("cell", SharedCell.TYPE));
+        write.accept(mine, 2);
+        write.accept(theirs, 9);
+        service.settle();
+        if (offline) {
+            undo.undoOperation();
+        }
+        myLink.restore();
+        reconnect();
+        undo.undoOperation();
+        service.settle();
+
+        assertThat(theirs.object("map", SharedMap.TYPE).get("a")).isEqualTo(of(1));
+        assertThat(theirs.object("directory", SharedDirectory.TYPE).get("a")).isEqualTo(of(1));
+        assertThat(theirs.object("cell", SharedCell.TYPE).get()).isEqualTo(of(1));
     }
 
     @Test

@@ -80,13 +80,6 @@ public final class KeyedValues<E extends ChannelEvent> {
         return pending.names(key) || pending.clearing() && sequenced.containsKey(key);
     }
 
-    /** Returns a copy of the pending operations, oldest first. */
-    public List<KeyedOperation> pendingOperations() {
-        List<KeyedOperation> all = new ArrayList<>();
-        order.all().forEach(all::add);
-        return all;
-    }
-
     /** Returns a read-only view of the sequenced entries in insertion order. */
     public Map<String, JsonValue> sequenced() {
         return Collections.unmodifiableMap(sequenced);

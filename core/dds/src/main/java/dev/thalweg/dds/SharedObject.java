@@ -83,7 +83,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
 
     final boolean canWithdrawAlone(ChannelOperation operation) {
         return kernel instanceof IndependentKernel<O, E> independent && independent.isIndependent(mine(operation))
-                && (observer == null || observer instanceof WithdrawalObserver taking && !taking.isReverting());
+                && !(observer instanceof WithdrawalObserver taking && taking.isReverting());
     }
 
     final Withdrawal<O, E> startWithdrawal(List<ChannelOperation> pending, boolean oldest) {

@@ -352,6 +352,27 @@ class ErasureTest {
         }
     }
 
+    @Test
+    void refusesAPointAfterWhichAnUndoHasPutADeletedValueIntoADeletedMap() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            SharedDocument<Dossier> backend = Dossier.open(plan.backend);
+            edit(backend, dossier -> {
+                SharedMap card = dossier.objects().create(SharedMap.TYPE);
+                card.set("code", JsonValue.of("secret-value"));
+                dossier.values().set("card", dossier.objects().handle(card).toJson());
+            });
+            SharedDocument<Dossier> ada = get(plan.ada.open("plan", Dossier.TYPE.undoAll(), dossier -> {}));
+            int deleted = edit(ada, dossier -> dossier.objects()
+                    .find(Handle.read(dossier.values().get("card")), SharedMap.TYPE).orElseThrow().delete("code"));
+            until(() -> backend.sequenceNumber() >= deleted);
+            edit(backend, dossier -> dossier.values().delete("card"));
+            assertThat(ada.undo()).isTrue();
+            get(ada.synced());
+
+            assertFails(plan.backend.eraseHistory("plan", deleted), 409, "erases this content is ");
+        }
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})

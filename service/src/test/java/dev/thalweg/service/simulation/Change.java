@@ -37,6 +37,8 @@ final class Change {
     boolean revertsRestore;
     /** Whether it accepts or declines a suggestion, or takes that back. */
     boolean decides;
+    /** The {@link #seen} of the decision that it makes, takes back or repeats. */
+    int decidedAfter;
     /** Whether a user who may only suggest can make it. */
     boolean suggests;
     /** Whether it writes what the schema of the tree allows, but not the application's type. */
@@ -52,6 +54,7 @@ final class Change {
         this.container = container;
         this.before = before;
         this.seen = seen;
+        decidedAfter = seen;
         followsPending = container.dirty();
         previousBatch = container.batchOrder().latest();
     }
@@ -74,13 +77,6 @@ final class Change {
                 }
             }
         }
-    }
-
-    /** Returns the words that it has yet to bring back into a card that its user saw. */
-    List<String> retyped() {
-        return !reverts ? List.of() : after.entries.stream()
-                .filter(entry -> adds.contains(entry.name()) && !entry.isValue() && before.has(entry.parent()))
-                .map(View.Entry::name).toList();
     }
 
     boolean hasBatch(Container maker, int number) {

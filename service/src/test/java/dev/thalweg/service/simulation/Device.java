@@ -69,6 +69,12 @@ final class Device {
         }
     }
 
+    /** Returns whether a program has the document of an ended page besides its own, in order to send its edits. */
+    boolean sendsForOthers(Scheduler.Program program) {
+        return claims.entrySet().stream()
+                .filter(claim -> claim.getValue() == program && claim.getKey().startsWith(DOCUMENTS)).count() > 1;
+    }
+
     /** Returns another device with the same contents. */
     Device copy(List<Tab> running) {
         Device copy = new Device();

@@ -190,8 +190,14 @@ final class Drafts {
                     || code == 410 && oracle.kept.mayLack(point - 1)
                     || code == 409 && (ifUnchanged && oracle.operations.higherKey(point) != null
                             || tab.container.disposed()));
-            oracle.require(tab.container.disposed() || tab.container.dirty() || !edited || code == 409,
-                    Invariant.NOTHING_VANISHES, () -> "a draft has lost its edits in a failed merge");
+            if (edited && !tab.container.disposed() && !tab.container.dirty() && code != 409) {
+                // Writes to removed cells are left out when a draft is rebased, and return in a later turn.
+                boolean wrote = !tab.unsaved.isEmpty();
+                List<String> names = tab.unsaved.stream().filter(item -> item.droppedIn.isEmpty())
+                        .map(item -> item.name).toList();
+                tab.program.schedule(1, () -> oracle.require(wrote && tab.user.returned.containsAll(names),
+                        Invariant.NOTHING_VANISHES, () -> "a draft has lost its edits in a failed merge"));
+            }
         }
 
         private void requireExpected(Failure failure, boolean expected) {

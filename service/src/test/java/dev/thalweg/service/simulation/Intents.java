@@ -156,17 +156,27 @@ final class Intents {
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
                 || !Collections.disjoint(change.context, concurrent);
         if (reason.startsWith("The suggestion was decided")) {
-            return change.decides && overtaken;
+            // An undo cannot bring back the whole suggestion if another page has changed its words since the decision.
+            return change.decides && (overtaken || !Collections.disjoint(change.touched,
+                    oracle.touched(change.decidedAfter, change.seen, (number, author) -> author.tab() != tab)));
         }
         boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
         return change.parts.stream().anyMatch(
                 part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
     }
 
-    /* A transaction can put a forbidden item into a card and remove that. The service checks it when it comes back. */
-    private static boolean hidesForbidden(Change transaction, Change later) {
-        return !Collections.disjoint(transaction.context, later.adds) && transaction.touched.stream().anyMatch(
-                name -> Oracle.isForbidden(name) && !transaction.before.has(name) && !transaction.after.has(name));
+    /*
+     * A transaction can put a forbidden item into a card and remove that, a new card can arrive in a removed column, and a
+     * value in a removed row. Rules have no path for such an item, so they check it when an edit would show it.
+     */
+    private boolean hidesForbidden(Change earlier, Change later) {
+        boolean unplaced = earlier.parts.contains(Board.MATRIX) || earlier.context.stream().filter(View::isCard)
+                .map(oracle::item).anyMatch(card -> card != null && !card.arrived);
+        boolean shows = earlier.context.stream()
+                .anyMatch(name -> later.adds.contains(name) || later.moves.contains(name));
+        return shows && earlier.touched.stream()
+                .filter(name -> Oracle.isForbidden(name) && !earlier.before.has(name))
+                .anyMatch(name -> !earlier.after.has(name) || unplaced && !earlier.tab.intents.rejected.contains(name));
     }
 
     /* A later change may need a rejected one if it concerns the same items. All others must stay. */

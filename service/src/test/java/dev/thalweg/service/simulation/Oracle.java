@@ -19,9 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -66,8 +68,6 @@ final class Oracle {
         boolean dropped;
         /** The pages of its owner that have removed it. */
         final Set<Tab> droppedIn = new HashSet<>();
-        /** The last operation with which an undo may have typed it again, perhaps into a card that is removed. */
-        int retypedAt;
         /** Whether the service's document has ever had it. */
         boolean arrived;
         /** The operation with which it last entered that document, and its page. */
@@ -81,6 +81,8 @@ final class Oracle {
         int insertedAfter;
         /** The last restore, or undo of it, that may have replaced it because the log was deleted, or 0. */
         int replacedAt;
+        /** The last operation with which an undo may have cleared its cell, also in a removed row or column. */
+        int overwrittenAt;
         boolean collectable;
         /** The card with which its owner has moved it, or null. */
         String movedWith;
@@ -241,7 +243,9 @@ final class Oracle {
                 item.movedWith = entry.parent();
             }
         }
-        if (!change.reverts) {
+        if (change.reverts) {
+            order.returned.addAll(change.adds);
+        } else {
             order.see(change.after, change.adds, null);
         }
     }
@@ -257,7 +261,9 @@ final class Oracle {
         Set<String> intended = new HashSet<>();
         for (Change change : changes) {
             intended.addAll(change.touched);
-            change.retyped().stream().map(items::get).filter(Objects::nonNull).forEach(item -> item.retypedAt = number);
+            change.removes.stream().map(items::get).filter(item -> item != null && change.reverts)
+                    .filter(item -> change.writes.containsAll(item.places))
+                    .forEach(item -> item.overwrittenAt = number);
         }
         if (changes.stream().anyMatch(change -> change.revertsRestore)) {
             items.values().stream().filter(item -> item.replacedAt > 0).forEach(item -> item.replacedAt = number);
@@ -409,9 +415,8 @@ final class Oracle {
 
         void checkDouble(String name) {
             Item item = items.get(name);
-            excuse(Excuse.DOUBLE,
-                    item != null && (item.replacedAt > 0 || item.lastPoint >= 0 && kept.mayLack(item.lastPoint)),
-                    NOTHING_DOUBLES, () -> "the document has twice " + name);
+            excuse(Excuse.DOUBLE, item != null && item.replacedAt > 0 && !View.isCard(name), NOTHING_DOUBLES,
+                    () -> "the document has twice " + name);
         }
 
         private void checkCells(Item line) {
@@ -420,6 +425,7 @@ final class Oracle {
                 if (cell.isValue() && cell.place().contains(line.name) && !after.has(cell.name())
                         && cell.owners().stream().allMatch(after::has) && after.valueAt(cell.place()) == null
                         && items.get(cell.name()).lastPoint == line.lastPoint
+                        && items.get(cell.name()).overwrittenAt <= line.lastPoint + 1
                         && !any((change, name) -> change.removes.contains(name) && change.writes.contains(cell.place()),
                                 List.of(cell.name()))) {
                     report(new Violation(NOTHING_VANISHES, "a line is back without a cell; " + cell));
@@ -434,17 +440,22 @@ final class Oracle {
             // A move to a deleted place may be what has removed an item, and then its removal is still to come.
             // The same holds for the removal of its card.
             Map<String, Change> removals = new HashMap<>();
-            gone.forEach(entry -> ordered.stream().filter(change -> before.lineage(entry).stream()
-                    .anyMatch(name -> !after.has(name) && change.removes.contains(name))).findFirst()
+            gone.forEach(entry -> cause(ordered, before.lineage(entry), after, change -> change.removes)
                     .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
                     .ifPresent(change -> removals.put(entry.name(), change)));
             removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.
             Map<String, Change> causes = new HashMap<>();
-            come.forEach(entry -> ordered.stream().filter(change -> after.lineage(entry).stream()
-                    .anyMatch(name -> !before.has(name) && change.adds.contains(name))).findFirst()
+            come.forEach(entry -> cause(ordered, after.lineage(entry), before, change -> change.adds)
                     .ifPresent(change -> causes.put(entry.name(), change)));
             causes.forEach((name, change) -> change.adds.remove(name));
+        }
+
+        /* Returns the first change that accounts for the outermost of some items that a view lacks. */
+        private static Optional<Change> cause(List<Change> changes, List<String> lineage, View view,
+                Function<Change, Set<String>> names) {
+            return lineage.reversed().stream().filter(name -> !view.has(name))
+                    .flatMap(name -> changes.stream().filter(change -> names.apply(change).contains(name))).findFirst();
         }
     }
 
@@ -494,7 +505,7 @@ final class Oracle {
         requireSame(at(restore.point), after, open, AS_INTENDED, "the result of a restore");
     }
 
-    /** Checks that stored data has no word or value that is neither shown, quoted nor typed between two points. */
+    /** Checks that stored data has no word or value that is neither shown nor quoted between two points. */
     void requireOnly(String what, String data, int from, int to) {
         Set<String> shown = new HashSet<>();
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
@@ -503,11 +514,9 @@ final class Oracle {
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);
-            if (item != null && item.arrived && !shown.contains(name)) {
-                require(to > from && item.retypedAt > from, NOTHING_FORBIDDEN,
-                        () -> what + " has the deleted " + name + "; "
-                                + data.substring(Math.max(0, found.start() - 300), found.end()));
-            }
+            require(item == null || !item.arrived || shown.contains(name), NOTHING_FORBIDDEN, () -> what
+                    + " has the deleted " + name + "; "
+                    + data.substring(Math.max(0, found.start() - 300), found.end()));
         }
     }
 
@@ -522,6 +531,18 @@ final class Oracle {
         return NAME.matcher(text).results().map(found -> found.group()).toList();
     }
 
+    /* Of two writes to a removed card that a move is about to bring back, the later one wins as usual. */
+    private boolean isOverwrittenInRemovedCard(Item item) {
+        int stored = firstOperationWith(item);
+        return item.movedWith != null && item.name.startsWith("v") && stored > 0 && items.values().stream()
+                .anyMatch(other -> other.places.equals(item.places) && firstOperationWith(other) > stored);
+    }
+
+    private int firstOperationWith(Item item) {
+        return operations.keySet().stream().filter(each -> operations.get(each).touched.contains(item.name))
+                .findFirst().orElse(0);
+    }
+
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
@@ -533,7 +554,7 @@ final class Oracle {
         for (Item item : items.values()) {
             User owner = item.owner;
             require(item.arrived || item.abandoned || item.dropped || !item.droppedIn.isEmpty()
-                    || owner.returned.contains(item.name),
+                    || owner.returned.contains(item.name) || isOverwrittenInRemovedCard(item),
                     NOTHING_VANISHES, () -> item.name + " of " + owner + " has neither arrived nor been returned");
             require(item.lostBy == null || item.abandoned || item.lostBy.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " was moved to a deleted place, and not returned");

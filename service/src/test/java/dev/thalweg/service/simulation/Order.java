@@ -12,6 +12,8 @@ final class Order {
     /** The items that were seen on both sides of another one. */
     final Set<String> swapped = new HashSet<>();
 
+    /** The items that an undo has brought back. They belong behind what others have inserted in their place. */
+    final Set<String> returned = new HashSet<>();
     private final Set<Pair> seen = new HashSet<>();
 
     /**
@@ -31,7 +33,7 @@ final class Order {
                 if (i != j && other.list().equals(entry.list()) && !view.doubled.contains(other.name())) {
                     Pair pair = i < j ? new Pair(entry.name(), other.name()) : new Pair(other.name(), entry.name());
                     boolean reversed = seen.contains(new Pair(pair.second, pair.first));
-                    if (reversed && report == null || !seen.add(pair) || !reversed) {
+                    if (report == null && (reversed || isContradicted(view, i, j)) || !seen.add(pair) || !reversed) {
                         continue;
                     }
                     swapped.addAll(List.of(pair.first, pair.second));
@@ -39,5 +41,18 @@ final class Order {
                 }
             }
         }
+    }
+
+    /*
+     * Until a deferred edit is rebased, its page can show its item too far to the left. A new item must stay behind its left
+     * neighbour, but the misplaced one may pass it when it goes to its place.
+     */
+    private boolean isContradicted(View view, int added, int other) {
+        String name = view.entries.get(other).name();
+        return other > added
+                ? view.entries.subList(0, added).stream().anyMatch(left -> seen.contains(new Pair(name, left.name()))
+                        || returned.contains(left.name()) && !seen.contains(new Pair(left.name(), name)))
+                : other < added - 1 && view.entries.subList(other + 1, view.entries.size()).stream()
+                        .anyMatch(right -> seen.contains(new Pair(right.name(), name)));
     }
 }

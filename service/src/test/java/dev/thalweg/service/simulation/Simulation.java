@@ -5,14 +5,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
-import dev.thalweg.testkit.Shrinker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -82,28 +80,7 @@ final class Simulation {
 
     /** Returns a run with the same kind of violation, from which no step can be removed. */
     static Run shrink(Run failed) {
-        Predicate<List<Step>> fails = steps -> {
-            Violation found = play(steps).violation();
-            return found != null && found.kind().equals(failed.violation().kind());
-        };
-        List<Step> steps = failed.steps();
-        // Long scripts lose most of their steps with a few attempts this way.
-        for (Action action : steps.stream().map(Step::action).distinct().toList()) {
-            List<Step> others = steps.stream().filter(step -> step.action() != action).toList();
-            steps = fails.test(others) ? others : steps;
-        }
-        for (int before = Integer.MAX_VALUE; steps.size() < before;) {
-            before = steps.size();
-            steps = new ArrayList<>(Shrinker.remove(steps, fails));
-            // A failure that needs no race is easier to understand, and often needs fewer steps.
-            for (int i = 0; i < steps.size() && steps.size() < before; i++) {
-                List<Step> calmer = new ArrayList<>(steps);
-                Step step = steps.get(i);
-                calmer.set(i, new Step(step.action(), step.slot(), step.choice(), 1500));
-                steps = step.pause() != 1500 && fails.test(calmer) ? calmer : steps;
-            }
-        }
-        return play(steps);
+        return new Shrinking(failed).run();
     }
 
     /** Returns the first of some consecutive seeds that fails, or -1. */

@@ -58,6 +58,10 @@ record Step(Action action, int slot, int choice, int pause) {
         return choice >= AIMED;
     }
 
+    Step withPause(int millis) {
+        return new Step(action, slot, choice, millis);
+    }
+
     /** The first numbers of {@link Random} are similar for similar seeds, so the seed is mixed. */
     static Random random(long seed) {
         long mixed = (seed + 1) * 0x9E3779B97F4A7C15L;

@@ -60,6 +60,10 @@ final class UndoSteps {
     void edited(Change change) {
         Entry entry = new Entry(change);
         entry.uncertain = change.before.entries.equals(change.after.entries);
+        // The user has also seen the pending edits from the store, which may yet yield to earlier operations.
+        for (Change left : change.followsPending && tab.device != null ? tab.device.left : List.<Change>of()) {
+            entry.disturbed.addAll(tab.intents.concurrent(left.seen));
+        }
         done.add(entry);
         if (done.size() > KEPT) {
             done.get(done.size() - KEPT).uncertain = true;
@@ -98,6 +102,9 @@ final class UndoSteps {
             return;
         }
         all().forEach(entry -> entry.uncertain |= entry.isRestore);
+        // A restore that can no longer be redone is missing from the views of the later steps.
+        undone.stream().filter(entry -> entry.isRestore)
+                .forEach(restore -> undone.forEach(entry -> entry.disturbed.addAll(restore.edit.touched)));
         if (author.restore() != null) {
             Change restore = new Change(tab, tab.container, oracle.at(number - 1), number);
             restore.touched.addAll(oracle.touched(number - 1, number, (same, any) -> true));
@@ -142,8 +149,6 @@ final class UndoSteps {
             entry.changes.add(change);
             permit(change, entry, redo);
             if (entry.uncertain) {
-                change.hidden.addAll(entry.edit.touched);
-                change.hidden.removeAll(change.before.changes(after));
                 all().forEach(other -> other.disturbed.addAll(entry.edit.touched));
             }
         }
@@ -204,6 +209,7 @@ final class UndoSteps {
         change.moves.addAll(edit.moves);
         change.parts.addAll(edit.parts);
         change.decides |= edit.decides;
+        change.decidedAfter = edit.decides ? Math.min(change.decidedAfter, edit.seen) : change.decidedAfter;
         change.revertsRestore |= entry.isRestore;
     }
 }

@@ -280,11 +280,16 @@ final class World {
     private void settle() {
         int before;
         do {
-            await(() -> runningTabs().stream().allMatch(Tab::isIdle));
+            await(this::isSettled);
             before = head();
             scheduler.advance(3000);
             // A page that seemed idle may not have noticed yet that its connection was cut.
-        } while (head() != before || !runningTabs().stream().allMatch(Tab::isIdle));
+        } while (head() != before || !isSettled());
+    }
+
+    private boolean isSettled() {
+        return runningTabs().stream()
+                .allMatch(tab -> tab.isIdle() && (tab.device == null || !tab.device.sendsForOthers(tab.program)));
     }
 
     private void await(BooleanSupplier condition) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A kernel with operations on which no later operation depends, except for an undo. It can withdraw them in constant time
- * while they are the oldest pending ones, and the later ones can be sent as they are.
+ * A kernel with operations on which no later operation depends, except for an undo. It can withdraw them alone
+ * while they are the oldest pending ones, and the later ones can be sent without a resubmission.
  *
  * @param <O> the operations
  * @param <E> the events

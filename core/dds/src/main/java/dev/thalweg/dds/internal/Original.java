@@ -25,6 +25,9 @@ public record Original(int removal, int position, int exchanged, @Nullable Origi
     /** The number of names with {@link #BEHIND} that an insertion can have. */
     public static final int MAX_NEIGHBOURS = 32;
 
+    /** The client id for stored edits that are applied as if they were sequenced, and will precede the pending ones. */
+    public static final String STORED = "stored";
+
     /** Returns the names in an encoded insertion. An invalid one is ignored, as other clients ignore all. */
     public static @Nullable Original read(JsonObject insertion) {
         Original found = null;

@@ -42,4 +42,10 @@ public interface RepeatingKernel extends PositionalKernel {
      * @return false if {@code more} has, so that this method should be called again
      */
     boolean prepareResubmission(Predicate<JsonValue> more);
+
+    /** Returns whether the operations of a resubmission are only encoded when they are read, as after a rejection. */
+    boolean encodesLate();
+
+    /** The same as {@link dev.thalweg.dds.Kernel#resubmit}. */
+    ChannelOperation resubmit(ChannelOperation operation);
 }

@@ -2,9 +2,11 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +28,12 @@ public final class Restores {
      * them may be on its way, and all are resubmitted next. Returns whether one may have changed.
      */
     public BooleanSupplier reconciliation = () -> false;
+    /** In a map: returns the value of a key without the pending writes. */
+    public Function<String, @Nullable JsonValue> sequenced = key -> null;
     /** Set when both an undo of this client and an edit of another one may have brought back the same content. */
     public boolean doubled;
+    /** Set when a restore without names has replaced the text in which this client has typed meanwhile. */
+    public boolean replaced;
     /** While this client makes a restore: returns the name for an insertion at a position. */
     public IntFunction<@Nullable Original> names = position -> null;
     /**

@@ -13,6 +13,8 @@ import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     Restores restores;
 
     private final KeyedValues<MapEvent> values = new KeyedValues<>(EVENTS);
+    private final ArrayDeque<MapOperation> order = new ArrayDeque<>();
     /* The latest pending undo of each key. It stays after a rollback, because a withdrawal may put it back. */
     private final Map<String, Undo> undos = new HashMap<>();
 
@@ -72,6 +75,11 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     @Nullable
     JsonValue get(String key) {
         return values.get(key);
+    }
+
+    @Nullable
+    JsonValue sequencedValue(String key) {
+        return values.sequenced().get(key);
     }
 
     int size() {
@@ -103,6 +111,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         if (restores != null && restores.undoes > 0 && isIndependent(operation)) {
             undos.put(key(operation), new Undo(operation));
         }
+        order.addLast(operation);
         return values.local(keyed(operation));
     }
 
@@ -110,6 +119,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     public List<MapEvent> sequenced(MapOperation operation, OperationContext context, boolean own) {
         if (own) {
             values.acknowledge(keyed(operation));
+            order.removeFirst();
             if (undoOf(operation) != null) {
                 undos.remove(key(operation));
             }
@@ -126,7 +136,9 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     @Override
     public List<MapEvent> rollback(MapOperation operation) {
-        return values.rollback(keyed(operation));
+        List<MapEvent> events = values.rollback(keyed(operation));
+        order.removeLast();
+        return events;
     }
 
     /**
@@ -141,13 +153,12 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
                 events.add(new ValueChanged(key, get(key), false));
             }
         });
-        List<KeyedOperation> pending = events.isEmpty() ? List.of() : values.pendingOperations();
+        List<MapOperation> pending = events.isEmpty() ? List.of() : new ArrayList<>(order);
         boolean changed = false;
         for (int i = pending.size() - 1; i >= 0; i--) {
-            var unused = values.rollback(pending.get(i));
+            var unused = rollback(pending.get(i));
         }
-        for (KeyedOperation each : pending) {
-            MapOperation operation = (MapOperation) each;
+        for (MapOperation operation : pending) {
             Undo undo = undoOf(operation);
             if (undo != null && undo.remote != null) {
                 undo.pending = Objects.equals(get(key(operation)), value(undo.remote)) ? null : undo.remote;
@@ -155,7 +166,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
                 changed = true;
             }
             if (operation != null) {
-                var unused = values.local(keyed(operation));
+                var unused = local(operation);
             }
         }
         events.removeIf(event -> event instanceof ValueChanged change
@@ -193,6 +204,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         String key = key(operation);
         JsonValue before = values.get(key);
         values.drop(keyed(operation));
+        order.removeFirst();
         return Objects.equals(before, values.get(key)) ? List.of() : List.of(EVENTS.changed(key, before, true));
     }
 

@@ -31,6 +31,7 @@ public final class SharedMap extends SharedObject<MapOperation, MapEvent> {
         super(id, kernel);
         this.kernel = kernel;
         kernel.restores = ChannelDriver.restores(this);
+        kernel.restores.sequenced = kernel::sequencedValue;
         kernel.restores.reconciliation = () -> {
             List<MapEvent> events = new ArrayList<>();
             boolean changed = kernel.reconcile(events);

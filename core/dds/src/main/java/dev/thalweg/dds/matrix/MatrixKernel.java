@@ -196,17 +196,17 @@ final class MatrixKernel
         }
     }
 
+    /* Counts the lines of an edit that is about to be applied, and records it if it can be undone. */
+    private static @Nullable Tracked track(MatrixOperation operation, Axis axis, SequenceEdit edit) {
+        axis.count(edit);
+        return operation.revertible == null ? null : operation.revertible.add(axis, edit);
+    }
+
     private void edit(MatrixOperation operation, Axis axis, int at) {
         local = true;
         operation.stamps = new ArrayList<>(operation.edits.size());
         for (SequenceEdit edit : operation.edits) {
-            axis.count(edit);
-            Tracked tracked = null;
-            if (operation.revertible != null) {
-                tracked = new Tracked(axis.sequence, edit);
-                operation.revertible.add(axis, tracked);
-            }
-            operation.stamps.add(axis.sequence.local(edit, at, tracked));
+            operation.stamps.add(axis.sequence.local(edit, at, track(operation, axis, edit)));
         }
     }
 
@@ -231,13 +231,7 @@ final class MatrixKernel
         } else if (axis != null) {
             axis.sequence.copies.restoring = matrix != null && ChannelDriver.restores(matrix).by(clientId) != null;
             for (SequenceEdit edit : operation.edits) {
-                axis.count(edit);
-                Tracked tracked = null;
-                if (operation.revertible != null) {
-                    tracked = new Tracked(axis.sequence, edit);
-                    operation.revertible.add(axis, tracked);
-                }
-                axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), tracked);
+                axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), track(operation, axis, edit));
                 removedAt = edit instanceof SequenceEdit.Remove ? context.sequenceNumber() : removedAt;
             }
         } else if (write != null) {
@@ -249,8 +243,7 @@ final class MatrixKernel
             written(row, column, operation, context);
         }
         if (axis != null && matrix != null) {
-            Restores restores = ChannelDriver.restores(matrix);
-            restores.doubled |= axis.sequence.copies.takeDoubled(restores.by(clientId), operation.edits);
+            axis.sequence.copies.report(ChannelDriver.restores(matrix), clientId, operation.edits);
         }
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());

@@ -44,8 +44,10 @@ public final class Revertible {
         changes.add(new CellChange(row, column, before));
     }
 
-    void add(Axis axis, Tracked lines) {
+    Tracked add(Axis axis, SequenceEdit edit) {
+        Tracked lines = new Tracked(axis.sequence, edit);
         changes.add(new LinesChange(axis, lines));
+        return lines;
     }
 
     /**

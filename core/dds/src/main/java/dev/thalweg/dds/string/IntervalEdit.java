@@ -112,7 +112,8 @@ record IntervalEdit(Kind kind, String label, String id, @Nullable Endpoint start
         }
         int first = order.unit(start.position());
         int last = order.unit(end.position());
-        boolean swapped = last >= 0 && first > last;
+        // The ends of an interval whose characters are removed have passed each other, and must stay so.
+        boolean swapped = last >= 0 && (first > last) != (start.position() > end.position());
         return new IntervalEdit(kind, label, id, new Endpoint(swapped ? last : first, start.side()),
                 new Endpoint(swapped ? first : last, end.side()), properties);
     }

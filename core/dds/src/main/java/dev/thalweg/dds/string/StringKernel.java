@@ -197,8 +197,7 @@ final class StringKernel
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
         }
         if (string != null) {
-            Restores restores = ChannelDriver.restores(string);
-            restores.doubled |= sequence.copies.takeDoubled(restores.by(context.clientId()), operation.edits);
+            sequence.copies.report(ChannelDriver.restores(string), context.clientId(), operation.edits);
         }
         sequence.advance(context.minimumSequenceNumber());
         return events.end(false);

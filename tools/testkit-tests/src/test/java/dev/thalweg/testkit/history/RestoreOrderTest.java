@@ -2,6 +2,7 @@ package dev.thalweg.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -10,13 +11,19 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.loopback.LoopbackLink;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.testkit.history.Restored.Running;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores take effect one after the other, or fail with a code that says what has happened. */
 class RestoreOrderTest {
@@ -55,9 +62,13 @@ class RestoreOrderTest {
 
     /* Returns a restore whose edit is on its way, and stays there. */
     private Running held() {
+        return held(true);
+    }
+
+    private Running held(boolean withLog) {
         List<Running> restore = new ArrayList<>();
         AtomicBoolean first = new AtomicBoolean(true);
-        restore.add(document.begin(point, true, () -> restore.getFirst().link.pauseUp(first.getAndSet(false))));
+        restore.add(document.begin(point, withLog, () -> restore.getFirst().link.pauseUp(first.getAndSet(false))));
         document.point();
         return restore.getFirst();
     }
@@ -79,6 +90,49 @@ class RestoreOrderTest {
             assertRestored();
             assertThat(document.editsAfter(before)).isEqualTo(1);
         }
+    }
+
+    @Test
+    void aResubmittedWordStaysBeforeTheTextThatReturnsMeanwhile() {
+        text.insertText(0, "new ");
+        LoopbackLink link = document.service.link(JsonObject.of("id", JsonValue.of("bob")),
+                List.of(Scopes.READ, Scopes.WRITE));
+        Container bob = document.open(SCHEMA, link);
+        bob.disconnect();
+        bob.object("text", SharedString.TYPE).insertText(4, "long ");
+        text.removeText(4, 13);
+        document.point();
+        bob.connect();
+        while (bob.connectionState() != ConnectionState.CONNECTED) {
+            document.service.step();
+            document.timers.advance(0);
+        }
+        link.pauseUp(true);
+        document.restore(point, true);
+        link.pauseUp(false);
+        document.service.advance(1000);
+        assertThat(text.getText()).isEqualTo("long oars and sails");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void aTypistIsToldOnlyIfARestoreWithoutTheLogReplacesTheText(boolean withLog, boolean offline) {
+        List<String> told = new ArrayList<>();
+        ada.onReturnedWork(work -> work.edits().forEach(edit -> told.add(edit.reason())));
+        text.replaceText(0, 4, "jib");
+        document.point();
+        Running restore = held(withLog);
+        if (offline) {
+            ada.disconnect();
+        }
+        text.insertText(1, "X");
+        document.point();
+        restore.link.pauseUp(false);
+        document.point();
+        ada.connect();
+        document.service.advance(1000);
+        assertThat(text.getText()).contains("X", "oars");
+        assertThat(told).isEqualTo(withLog ? List.of() : List.of("A restore has replaced the text around this edit"));
     }
 
     @Test

@@ -82,6 +82,10 @@ final class Restored {
         return await(outcome -> Container.load(services(), ID, schema, outcome));
     }
 
+    Container open(ContainerSchema schema, LoopbackLink link) {
+        return await(outcome -> Container.load(new ContainerServices(link, timers, ids, TYPES), ID, schema, outcome));
+    }
+
     /** Opens a client whose operations are changed on their way, like those of a program with other abilities. */
     Container open(ContainerSchema schema, UnaryOperator<String> change) {
         ServiceFactory changing = changing(ServiceFactory.class, service.link(), change);

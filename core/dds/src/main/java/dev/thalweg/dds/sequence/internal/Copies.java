@@ -2,7 +2,9 @@ package dev.thalweg.dds.sequence.internal;
 
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restore;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -78,15 +80,17 @@ public final class Copies {
             return null;
         }
         Stamp removal = tombstone.firstRemoval();
-        if (removal == null || !removal.pending() || removal.order >= limit) {
+        boolean stored = removal != null && !removal.expired && removal.sender.clientId.equals(Original.STORED);
+        if (removal == null || !(removal.pending() || stored) || removal.order >= limit) {
             Long key = removal == null ? null : key(tombstone, removal);
             // Until the reconciliation, the copy of another client can be between a pending one and its original.
             return key == null ? name(tombstone.original, limit, before)
                     : new Original((int) (key >> 32), (int) (long) key, -1, null);
         }
-        int distance = before;
+        int distance = before
+                + (stored ? sequence.window.get(sequence.window.size() - 1).order + 1 - removal.order : 0);
         Iterator<Stamp> older = sequence.pending.descendingIterator();
-        for (Stamp each = null; each != removal;) {
+        for (Stamp each = null; each != removal && older.hasNext();) {
             each = older.next();
             distance += each.order < limit ? each.sentCount() : 0;
             if (each == lastCopy && lastRemoval == removal) {
@@ -94,7 +98,8 @@ public final class Copies {
                 break;
             }
         }
-        return new Original(-distance, RunTree.before(tombstone, View.before(removal)), -1, null);
+        View view = stored ? new View(removal.sender, removal.reference, false, removal.order) : View.before(removal);
+        return new Original(-distance, RunTree.before(tombstone, view), -1, null);
     }
 
     /**
@@ -292,16 +297,13 @@ public final class Copies {
         }
     }
 
-    /**
-     * Returns whether a message that has just been applied and an undo of this client may have inserted the same units.
-     *
-     * @param restore the restore to which the message belongs, if it does
-     */
-    public boolean takeDoubled(@Nullable Restore restore, List<SequenceEdit> edits) {
-        boolean found = doubled;
+    /** Called after each message. Notes what a copy without a name may have done to the edits of this client. */
+    public void report(Restores restores, String clientId, List<SequenceEdit> edits) {
+        restores.doubled |= doubled;
         doubled = false;
+        Restore restore = restores.by(clientId);
         if (restore == null) {
-            return found;
+            return;
         }
         boolean inserts = false;
         boolean named = false;
@@ -309,12 +311,22 @@ public final class Copies {
             inserts |= edit instanceof SequenceEdit.Insert;
             named |= edit instanceof SequenceEdit.Insert insert && insert.original() != null;
         }
-        for (Iterator<Stamp> all = sequence.pending.iterator(); inserts && !found && all.hasNext();) {
-            Stamp stamp = all.next();
-            found = stamp.undoes && stamp.size() > 0 && stamp.edit instanceof SequenceEdit.Insert insert
-                    && (insert.original() == null || !named && restore.reverts(insert.original().removal()));
+        // The edits of this client that were sequenced while the restore was on its way count, too.
+        List<Stamp> own = new ArrayList<>(inserts ? sequence.pending : List.of());
+        for (int i = sequence.window.size() - 1; inserts && i >= 0
+                && sequence.window.get(i).sequenceNumber > restore.to; i--) {
+            if (sequence.window.get(i).sender == sequence.self && !sequence.window.get(i).undoes) {
+                own.add(sequence.window.get(i));
+            }
         }
-        return found;
+        for (Stamp stamp : own) {
+            if (stamp.size() > 0 && stamp.edit instanceof SequenceEdit.Insert insert) {
+                restores.doubled |= stamp.undoes
+                        && (insert.original() == null || !named && restore.reverts(insert.original().removal()));
+                restores.replaced |= !named && !stamp.undoes && insert.content() instanceof String
+                        && stamp.get(0).previous.removedAt() == sequence.window.newest;
+            }
+        }
     }
 
     /** Called when an insertion of this client has been sequenced. */

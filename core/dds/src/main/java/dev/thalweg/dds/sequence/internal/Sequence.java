@@ -229,6 +229,9 @@ public final class Sequence {
         if (stamp.edit instanceof SequenceEdit.Insert) {
             if (stamp.sentCount() > 0) {
                 acknowledgeInsertion(stamp, view, sequenceNumber);
+            } else if (stamp.size() == 0) {
+                // It gets no sequence number, and a view after it must not include the edit that gets its order next.
+                stamp.order = Stamp.FIRST_PENDING - 1;
             }
             return;
         }

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 final class Cell extends Place {
     /** The block that contains the cell, or null in a state in which the cell does not exist. */
     Cells.@Nullable Block block;
+    /** The {@linkplain Revision#order order} of the commit that has created it, or 0. */
+    int order;
 
     Cell(Node owner) {
         super(owner);

@@ -94,6 +94,12 @@ final class Cells {
         return count;
     }
 
+    /** Returns the cell before another one, or null. */
+    static @Nullable Cell previous(Cell cell) {
+        int position = before(cell, false);
+        return position == 0 ? null : cell.owner.cells().at(position - 1);
+    }
+
     /** Adds the nodes to a list, in order. */
     void nodes(List<Node> into) {
         nodes(root, into);

@@ -10,7 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Change {
     /** A new cell, directly after the anchor or at the start of its array. */
-    record NewCell(Cell cell, @Nullable Cell anchor, Name name) {}
+    record NewCell(Cell cell, @Nullable Cell anchor, Name name) {
+        static NewCell of(Node array, @Nullable Cell anchor, Name name) {
+            Cell cell = new Cell(array);
+            name.created = cell;
+            return new NewCell(cell, anchor, name);
+        }
+    }
 
     /** The names of new trees; see {@link Name#built}. */
     final List<Name> builds = new ArrayList<>(1);

@@ -255,8 +255,11 @@ final class ChangeReader {
     private Cell empty(Node array, Name name, @Nullable Cell previous, int index) {
         if (name.place instanceof Cell cell && cell.owner == array) {
             // An earlier operation may have said less about the position of a forgotten cell.
-            if (name.revision.order == 0 && cell != previous && (Cells.before(cell, true) != index
-                    || (previous != null && Cells.before(cell, false) < Cells.before(previous, false)))) {
+            // And an author who has loaded a summary cannot know where a cell outside the window has stayed here.
+            boolean forgotten = name.revision.order == 0;
+            boolean expired = forgotten || name.revision.sequenced && name.revision.order <= forest.expiredOrder;
+            if (expired && cell != previous && (Cells.before(cell, true) != index
+                    || forgotten && previous != null && Cells.before(cell, false) < Cells.before(previous, false))) {
                 array.cells().remove(cell);
                 array.cells().insert(previous, cell);
             }

@@ -2,6 +2,7 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,16 @@ public final class Commit {
     /** Returns whether it is of a kind that can be undone. */
     public boolean revertible() {
         return !changesSchema(changes);
+    }
+
+    /** Returns the steps of all its changes. */
+    List<Step> steps() {
+        if (changes.size() == 1) {
+            return changes.get(0).steps;
+        }
+        List<Step> steps = new ArrayList<>();
+        changes.forEach(change -> steps.addAll(change.steps));
+        return steps;
     }
 
     /** Returns its effect for an author that has processed all messages up to a reference, or on the trunk. */

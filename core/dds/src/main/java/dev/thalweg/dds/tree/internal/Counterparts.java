@@ -1,7 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ final class Counterparts {
     boolean apply() {
         Set<Node> edited = new HashSet<>();
         for (Commit commit : timeline.pending) {
-            for (Step step : commit.undoesSequenced() ? List.<Step>of() : steps(commit)) {
+            for (Step step : commit.undoesSequenced() ? List.<Step>of() : commit.steps()) {
                 for (Node node = step.target == null ? step.node : step.target.owner; node != null
                         && counterpart(node) == null && edited.add(node);) {
                     node = node.above();
@@ -52,7 +51,7 @@ final class Counterparts {
         }
         for (Commit commit : timeline.pending) {
             boolean repeated = commit.undoesSequenced() && restores.haveReverted(commit.undoes, commit.restores);
-            for (Step step : commit.undoesSequenced() ? steps(commit) : List.<Step>of()) {
+            for (Step step : commit.undoesSequenced() ? commit.steps() : List.<Step>of()) {
                 Node node = step.node;
                 if (node == null || step.target == null || !node.exists() || forest.inDocument(node)) {
                     continue;
@@ -67,7 +66,7 @@ final class Counterparts {
             }
         }
         for (Commit commit : timeline.pending) {
-            for (Step step : steps(commit)) {
+            for (Step step : commit.steps()) {
                 Node top = commit.undoes > 0 || step.target == null ? null : step.target.owner.climb(null, false);
                 if (dropped.contains(top)) {
                     kept.add(counterpart(top));
@@ -75,13 +74,54 @@ final class Counterparts {
             }
         }
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
+        keepOrder();
         return changed;
     }
 
-    static List<Step> steps(Commit commit) {
-        List<Step> steps = new ArrayList<>();
-        commit.changes.forEach(change -> steps.addAll(change.steps));
-        return steps;
+    /* Gives returning nodes the cells of `Duplicates.beforeCopies`, and lets the insertions after them follow. */
+    private void keepOrder() {
+        Map<@Nullable Place, Name> emptied = new HashMap<>();
+        for (Commit commit : timeline.pending) {
+            for (Step step : commit.steps()) {
+                if (step.kind == Step.PLACE && step.target != null && step.target.name != null) {
+                    emptied.put(step.target, step.target.name);
+                }
+            }
+        }
+        if (emptied.isEmpty()) {
+            return;
+        }
+        cells.clear();
+        Log log = new Log();
+        for (Commit commit : timeline.pending) {
+            for (Change change : commit.changes) {
+                for (int i = 0; i < change.cells.size(); i++) {
+                    Change.NewCell old = change.cells.get(i);
+                    change.cells.set(i, new Change.NewCell(old.cell(), (Cell) moved(old.anchor()), old.name()));
+                }
+                forest.declare(change, log);
+                for (int i = 0; i < change.steps.size(); i++) {
+                    Step step = change.steps.get(i);
+                    Name name = emptied.remove(step.target);
+                    Cell cell = step.target instanceof Cell target ? target : null;
+                    Change.NewCell created = name == null || cell == null ? null
+                            : duplicates.beforeCopies(cell, name, commit.revision);
+                    if (cell != null && created != null) {
+                        change.cells.add(created);
+                        forest.create(created, log);
+                        cells.put(cell, created.cell());
+                        changed = true;
+                    }
+                    change.steps.set(i, step.with(step.node, moved(step.target)));
+                    forest.apply(change.steps.get(i), log);
+                }
+            }
+        }
+        forest.revert(log, 0);
+    }
+
+    private @Nullable Place moved(@Nullable Place place) {
+        return cells.containsKey(place) ? cells.get(place) : place;
     }
 
     private boolean containsDuplicate(Node top) {
@@ -95,10 +135,8 @@ final class Counterparts {
             Change.NewCell created = change.cells.get(i);
             Node array = counterpart(created.cell().owner);
             if (array != null) {
-                Cell cell = new Cell(array);
-                cells.put(created.cell(), cell);
-                created.name().created = cell;
-                change.cells.set(i, new Change.NewCell(cell, anchor(created.anchor(), array), created.name()));
+                change.cells.set(i, Change.NewCell.of(array, anchor(created.anchor(), array), created.name()));
+                cells.put(created.cell(), change.cells.get(i).cell());
             }
         }
         for (Name name : change.builds) {
@@ -126,18 +164,13 @@ final class Counterparts {
                 target = target instanceof Cell && node != null && node.place instanceof Cell cell ? cell : target;
             } else if (step.kind == Step.PLACE && target instanceof Cell old && array != null) {
                 // It undoes a sequenced edit, whose empty cell the counterpart of the array lacks.
-                Cell cell = new Cell(array);
-                Name name = commit.revision.fresh();
-                name.created = cell;
-                change.cells.add(new Change.NewCell(cell, anchor(old, array), name));
-                cells.put(old, cell);
-                target = cell;
+                Change.NewCell created = Change.NewCell.of(array, anchor(old, array), commit.revision.fresh());
+                change.cells.add(created);
+                cells.put(old, created.cell());
+                target = created.cell();
             }
             if (node != null || target != step.target) {
-                Step moved = new Step(step.kind, placed, target, step.name);
-                moved.id = step.id;
-                moved.removedAs = step.removedAs;
-                change.steps.set(i, moved);
+                change.steps.set(i, step.with(placed, target));
                 changed = true;
             }
             Node subject = target != null ? target.owner : node != null ? node : step.node;
@@ -149,8 +182,7 @@ final class Counterparts {
 
     private @Nullable Place place(@Nullable Place place) {
         Node owner = place instanceof Slot slot ? counterpart(slot.owner) : null;
-        return owner != null && place instanceof Slot slot ? owner.slot(slot.key)
-                : cells.containsKey(place) ? cells.get(place) : place;
+        return owner != null && place instanceof Slot slot ? owner.slot(slot.key) : moved(place);
     }
 
     /* Returns the cell after which new elements go in the counterpart of an array. */
@@ -182,20 +214,9 @@ final class Counterparts {
             found = other.child(slot.key);
         } else if (parent != null && other != null && parent.size() == other.size()) {
             found = other.element(node.index());
-            found = isUnchanged(node, found) ? found : null;
+            found = Contents.toTypedJson(node).equals(Contents.toTypedJson(found)) ? found : null;
         }
         nodes.put(node, found != null && found.type().equals(node.type()) ? found : null);
         return nodes.get(node);
-    }
-
-    private static boolean isUnchanged(Node node, Node other) {
-        List<Node> children = node.children();
-        List<Node> others = other.children();
-        boolean same = node.type().equals(other.type()) && Objects.equals(node.value(), other.value())
-                && Objects.equals(node.key(), other.key()) && children.size() == others.size();
-        for (int i = 0; same && i < children.size(); i++) {
-            same = isUnchanged(children.get(i), others.get(i));
-        }
-        return same;
     }
 }

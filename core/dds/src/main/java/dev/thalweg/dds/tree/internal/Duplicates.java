@@ -26,6 +26,8 @@ final class Duplicates {
     private final Retention retention;
     /* The nodes that other clients have put somewhere while this one had something to undo or to send. */
     private final Set<Node> arrived = new LinkedHashSet<>();
+    /* The results of `beforeCopies`, and the cells that they stand for. */
+    private final Map<Cell, Cell> origins = new HashMap<>();
     private int survivors;
     /** Whether nodes have arrived while commits were pending, since these were last given their {@link Counterparts}. */
     boolean due;
@@ -38,14 +40,17 @@ final class Duplicates {
 
     /** Called for each commit of another client. */
     void received(Commit commit) {
-        if (isNeeded()) {
-            addPlaced(commit);
+        for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
+            due |= step.target != null && !timeline.pending.isEmpty();
+            if (step.node != null && step.target != null && step.node.value() == null) {
+                arrived.add(step.node);
+            }
         }
     }
 
-    /** Called when another client has sent a stored undo. What it has left out has a copy, which can be anywhere. */
-    void sentAs(Commit undo, Commit sent) {
-        if (forest.root.node != null && Counterparts.steps(sent).size() < Counterparts.steps(undo).size()) {
+    /** Called for a stored commit that refers to removed nodes. Their copies can be in the state that it was stored for. */
+    void restored() {
+        if (forest.root.node != null) {
             arrived.add(forest.root.node);
             due = true;
         }
@@ -59,6 +64,7 @@ final class Duplicates {
     void sweep() {
         if (!isNeeded() || arrived.size() > 2 * survivors + MIN_GARBAGE) {
             arrived.removeIf(node -> !isNeeded() || !node.exists());
+            origins.keySet().removeIf(cell -> !isNeeded() || Node.isGone(cell));
             survivors = arrived.size();
         }
     }
@@ -94,15 +100,43 @@ final class Duplicates {
         return found;
     }
 
-    private void addPlaced(Commit commit) {
-        for (Change change : commit.changes) {
-            for (Step step : change.steps) {
-                due |= step.target != null && !timeline.pending.isEmpty();
-                if (step.node != null && step.target != null && step.node.value() == null) {
-                    arrived.add(step.node);
+    /**
+     * Returns a new cell for a node that returns to an empty one, if copies of later elements stand before that; otherwise
+     * null. A copy is inserted before all empty cells of its gap, wherever its original was among them.
+     *
+     * @param emptied the name that the cell has had since the node left
+     */
+    Change.@Nullable NewCell beforeCopies(Cell cell, Name emptied, Revision revision) {
+        Cell first = null;
+        for (Cell left = arrived.isEmpty() ? null : Cells.previous(cell); left != null; left = Cells.previous(left)) {
+            if (left.node != null) {
+                boolean copy = left.order > emptied.revision.order && arrived.contains(left.node);
+                if (!hasOriginalAfter(cell, origins.get(left), copy ? identity(left.node) : "")) {
+                    break;
                 }
+                first = left;
             }
         }
+        if (first == null) {
+            return null;
+        }
+        Change.NewCell created = Change.NewCell.of(cell.owner, Cells.previous(first), revision.fresh());
+        origins.put(created.cell(), cell);
+        return created;
+    }
+
+    /* Searches the rest of a gap for a cell, or for a removed node with an identity. */
+    private boolean hasOriginalAfter(Cell cell, @Nullable Cell origin, String identity) {
+        Cells cells = cell.owner.cells();
+        int end = origin == null && identity.isEmpty() ? 0 : cells.position(Cells.before(cell, true));
+        for (int i = Cells.before(cell, false) + 1; i < end; i++) {
+            Cell later = cells.at(i);
+            Node removed = later.name == null || identity.isEmpty() ? null : later.name.tree;
+            if (later == origin || removed != null && identity.equals(identity(removed))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Visits the nodes with identifiers from the top downwards. */

@@ -136,7 +136,7 @@ public final class Editor {
         edits++;
         for (Node node : inserted) {
             Name name = revision.fresh();
-            anchor = create(array, anchor, name);
+            anchor = create(Change.NewCell.of(array, anchor, name));
             build(node, anchor, name);
             apply(new Step(Step.PLACE, node, anchor, name));
         }
@@ -167,7 +167,7 @@ public final class Editor {
         // The ids of the move and of its cells are two ranges, so that each end is one mark.
         int first = revision.maxId + 1;
         for (int i = 0; i < nodes.size(); i++) {
-            anchor = create(array, anchor, revision.name(first + nodes.size() + i));
+            anchor = create(Change.NewCell.of(array, anchor, revision.name(first + nodes.size() + i)));
             apply(new Step(Step.PLACE, nodes.get(i), anchor, revision.name(first + i)));
         }
     }
@@ -193,6 +193,10 @@ public final class Editor {
             back(0, 0, 0, 0, 0);
             for (Inverse inverse : steps) {
                 Place place = inverse.place();
+                if (place instanceof Cell cell && cell.name != null) {
+                    Change.NewCell created = duplicates.beforeCopies(cell, cell.name, revision);
+                    place = created == null ? cell : create(created);
+                }
                 int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
                 apply(new Step(kind, inverse.node(), place, revision.fresh()));
             }
@@ -255,7 +259,7 @@ public final class Editor {
     private void keepLastSteps() {
         Map<@Nullable Object, Step> last = new LinkedHashMap<>();
         for (Step step : draft.steps) {
-            last.put(step.kind == Step.SET ? step.target : step.node, step);
+            last.put(step.subject(), step);
         }
         draft.steps.clear();
         draft.steps.addAll(last.values());
@@ -287,9 +291,7 @@ public final class Editor {
         forest.build(name, log);
     }
 
-    private Cell create(Node array, @Nullable Cell anchor, Name name) {
-        Change.NewCell created = new Change.NewCell(new Cell(array), anchor, name);
-        name.created = created.cell();
+    private Cell create(Change.NewCell created) {
         draft.cells.add(created);
         forest.create(created, log);
         return created.cell();

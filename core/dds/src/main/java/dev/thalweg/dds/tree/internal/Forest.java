@@ -2,10 +2,12 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ final class Forest {
     /** While another client's initialization is read: what may have the same nodes. */
     @Nullable
     InitialContent adopting;
+    /** The last {@link Revision#order} that had left the collaboration window when an operation arrived. */
+    int expiredOrder;
     private final Map<String, String> strings = new HashMap<>();
 
     /** Returns one instance for all equal types and field keys, of which there are few. */
@@ -70,6 +74,12 @@ final class Forest {
         return node.climb(null, false) == top;
     }
 
+    TreeNode.Status status(Node node) {
+        Node highest = node.climb(null, false);
+        return highest == top ? TreeNode.Status.IN_DOCUMENT
+                : highest == null || highest.name != null ? TreeNode.Status.REMOVED : TreeNode.Status.DELETED;
+    }
+
     /** Returns the keys and indexes of a place. Removed nodes continue with the place where they were last. */
     List<String> path(@Nullable Place place) {
         List<String> path = new ArrayList<>();
@@ -78,6 +88,21 @@ final class Forest {
         }
         Collections.reverse(path);
         return path;
+    }
+
+    /** Returns the nodes that have other children than a {@link #journal} says, with the changed keys. */
+    static Map<Node, List<String>> changedKeys(Map<Place, @Nullable Node> journal) {
+        Map<Node, List<String>> nodes = new LinkedHashMap<>();
+        for (Map.Entry<Place, @Nullable Node> entry : journal.entrySet()) {
+            Place place = entry.getKey();
+            if (place.node != entry.getValue()) {
+                List<String> keys = nodes.computeIfAbsent(place.owner, owner -> new ArrayList<>(1));
+                if (place instanceof Slot slot) {
+                    keys.add(slot.key);
+                }
+            }
+        }
+        return nodes;
     }
 
     /**
@@ -105,6 +130,20 @@ final class Forest {
         }
     }
 
+    /** Checks that what was read back has done what was meant, wherever it can be seen. */
+    void verify(Change meant) {
+        for (int i = 0; i < meant.steps.size(); i++) {
+            Step step = meant.steps.get(i);
+            Node node = step.node;
+            Place place = step.target == null && node != null ? node.place : step.target;
+            if (place != null && place.node != (step.target == null ? null : node) && !Node.isGone(place)
+                    && inDocument(place.owner) && (node == null || node.climb(null, true) == top)) {
+                throw new IllegalStateException("the operation for an edit of " + place.owner.type()
+                        + " has another effect than the edit");
+            }
+        }
+    }
+
     /** Creates the trees and the empty cells of a change. */
     void declare(Change change, Log log) {
         for (int i = 0; i < change.builds.size(); i++) {
@@ -129,6 +168,7 @@ final class Forest {
             // The anchor is missing if another client has sent the commit that makes it in a form without it.
             Cell anchor = created.anchor();
             cell.owner.cells().insert(anchor == null || Node.isGone(anchor) ? null : anchor, cell);
+            cell.order = created.name().revision.order;
             set(cell, null, created.name());
             log.add(created, null, null);
         }

@@ -35,7 +35,7 @@ record Inverse(@Nullable Node node, @Nullable Place place) {
             Set<Node> built = new HashSet<>();
             change.builds.forEach(name -> built.add(name.built));
             for (Step step : change.steps) {
-                Integer at = first.get(step.kind == Step.SET ? step.target : step.node);
+                Integer at = first.get(step.subject());
                 if (at == null) {
                     continue;
                 }

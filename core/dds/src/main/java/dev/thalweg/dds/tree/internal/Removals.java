@@ -37,20 +37,18 @@ final class Removals implements DeletingKernel {
         Commit commit = timeline.get(timeline.end() - 1);
         boolean removes = false;
         List<Node> placed = new ArrayList<>(0);
-        for (Change change : commit.changes) {
-            for (Step step : change.steps) {
-                boolean inner = step.node != null && step.node.value() == null;
-                if (inner && step.target != null && !timeline.forest.inDocument(step.target.owner)) {
-                    // An earlier operation of the same message may have removed the target.
-                    return true;
-                }
-                if (inner && step.target != null) {
-                    placed.add(step.node);
-                }
-                // Setting a field removes its previous content.
-                removes |= step.kind == Step.SET && step.target instanceof Slot slot && !hasOnlyLeaves(slot)
-                        || inner && (step.kind == Step.DETACH || step.removedAs != null);
+        for (Step step : commit.steps()) {
+            boolean inner = step.node != null && step.node.value() == null;
+            if (inner && step.target != null && !timeline.forest.inDocument(step.target.owner)) {
+                // An earlier operation of the same message may have removed the target.
+                return true;
             }
+            if (inner && step.target != null) {
+                placed.add(step.node);
+            }
+            // Setting a field removes its previous content.
+            removes |= step.kind == Step.SET && step.target instanceof Slot slot && !hasOnlyLeaves(slot)
+                    || inner && (step.kind == Step.DETACH || step.removedAs != null);
         }
         // The forest shows the view of the commit's author, in which the target may still exist.
         return removes && removesWrittenNode(commit) || hasWrittenNode(movedIntoPendingRemoval(commit))
@@ -60,12 +58,10 @@ final class Removals implements DeletingKernel {
     /** Returns the nodes that a commit of the trunk has put below a node that a pending commit removes. */
     List<Node> movedIntoPendingRemoval(Commit commit) {
         List<Node> moved = new ArrayList<>(0);
-        for (Change change : commit.changes) {
-            for (Step step : change.steps) {
-                Node node = step.node;
-                if (step.kind == Step.PLACE && node != null && node.value() == null && isBelowPendingRemoval(node)) {
-                    moved.add(node);
-                }
+        for (Step step : commit.steps()) {
+            Node node = step.node;
+            if (step.kind == Step.PLACE && node != null && node.value() == null && isBelowPendingRemoval(node)) {
+                moved.add(node);
             }
         }
         return moved;
@@ -75,12 +71,10 @@ final class Removals implements DeletingKernel {
     List<Node> movedIntoRemoved(Commit commit) {
         kernel.showTrunk();
         List<Node> moved = new ArrayList<>(0);
-        for (Change change : commit.changes) {
-            for (Step step : change.steps) {
-                if (step.node != null && step.target != null && !timeline.forest.inDocument(step.node)
-                        && step.node.climb(null, false) != null) {
-                    moved.add(step.node);
-                }
+        for (Step step : commit.steps()) {
+            if (step.node != null && step.target != null && !timeline.forest.inDocument(step.node)
+                    && step.node.climb(null, false) != null) {
+                moved.add(step.node);
             }
         }
         return moved;
@@ -148,13 +142,11 @@ final class Removals implements DeletingKernel {
             written = new HashSet<>();
             timeline.detaching.clear();
             for (Commit commit : timeline.pending) {
-                for (Change change : commit.changes) {
-                    for (Step step : change.steps) {
-                        if (step.target != null && step.node != null) {
-                            written.add(step.target.owner);
-                        } else if (step.kind == Step.DETACH && step.node != null && step.node.value() == null) {
-                            timeline.detaching.add(step.node);
-                        }
+                for (Step step : commit.steps()) {
+                    if (step.target != null && step.node != null) {
+                        written.add(step.target.owner);
+                    } else if (step.kind == Step.DETACH && step.node != null && step.node.value() == null) {
+                        timeline.detaching.add(step.node);
                     }
                 }
             }
@@ -177,16 +169,14 @@ final class Removals implements DeletingKernel {
             // The receiver may have made the forest show another view.
             kernel.settle();
             List<Node> lost = new ArrayList<>(0);
-            for (Change change : TreeKernel.commitOf(operation).changes) {
-                for (Step step : change.steps) {
-                    Place target = step.target;
-                    Node node = step.node;
-                    Node top = target == null || node == null || target.node != node ? null
-                            : target.owner.climb(null, false);
-                    if (node != null && top != null && top.name != null
-                            && (removing.contains(top.name.revision) || isInside(node, moved))) {
-                        lost.add(node);
-                    }
+            for (Step step : TreeKernel.commitOf(operation).steps()) {
+                Place target = step.target;
+                Node node = step.node;
+                Node top = target == null || node == null || target.node != node ? null
+                        : target.owner.climb(null, false);
+                if (node != null && top != null && top.name != null
+                        && (removing.contains(top.name.revision) || isInside(node, moved))) {
+                    lost.add(node);
                 }
             }
             if (!lost.isEmpty()) {

@@ -24,6 +24,7 @@ final class Repetition {
 
     private final Timeline timeline;
     private final Forest forest;
+    private final Log log = new Log();
     /** Called when commits have become stale. Null if dropped commits are not kept. */
     @Nullable
     Runnable listener;
@@ -107,7 +108,7 @@ final class Repetition {
             if (Commit.changesSchema(commit.changes)) {
                 validateSchema(commit);
             } else {
-                commit.changes.forEach(change -> validate(commit, change, anchors));
+                commit.changes.forEach(change -> validate(commit, change, anchors, true));
             }
             timeline.push(commit, Commit.TRUNK);
         }
@@ -136,17 +137,17 @@ final class Repetition {
      * Empties a commit if a change does not fit the present view.
      *
      * @param anchors the cells that are not made any more, and the cells before them
+     * @param schema  whether the schema may be another one than that for which it was made
      */
-    void validate(Commit commit, Change change, Map<Cell, @Nullable Cell> anchors) {
+    void validate(Commit commit, Change change, Map<Cell, @Nullable Cell> anchors, boolean schema) {
         for (int i = 0; i < change.cells.size(); i++) {
             Change.NewCell created = change.cells.get(i);
             if (anchors.containsKey(created.anchor())) {
                 change.cells.set(i, new Change.NewCell(created.cell(), anchors.get(created.anchor()), created.name()));
             }
         }
-        Log log = new Log();
         forest.declare(change, log);
-        String refusal = refusal(change);
+        String refusal = refusal(change, schema);
         forest.revert(log, 0);
         if (refusal != null) {
             skipCells(change, anchors);
@@ -167,7 +168,7 @@ final class Repetition {
         commit.refusal = refusal;
     }
 
-    private @Nullable String refusal(Change change) {
+    private @Nullable String refusal(Change change, boolean schema) {
         for (Node node : change.required) {
             if (!exists(node)) {
                 return DEPENDS;
@@ -178,13 +179,13 @@ final class Repetition {
             if (!exists(step.node) || target != null && (Node.isGone(target) || !exists(target.owner))) {
                 return DEPENDS;
             }
-            if (target != null && step.kind != Step.NAME_CELL
+            if (schema && target != null && step.kind != Step.NAME_CELL
                     && !allows(target.owner, target instanceof Slot slot ? slot.key : "", step.node)) {
                 return violates(target.owner);
             }
         }
         for (Name name : change.builds) {
-            Node invalid = name.built == null ? null : invalid(name.built);
+            Node invalid = !schema || name.built == null ? null : invalid(name.built);
             if (invalid != null) {
                 return violates(invalid);
             }

@@ -32,4 +32,18 @@ final class Step {
         this.name = name;
         id = name.id;
     }
+
+    /** Returns the same step for another node or target. */
+    Step with(@Nullable Node other, @Nullable Place place) {
+        Step step = new Step(kind, other, place, name);
+        step.id = id;
+        step.removedAs = removedAs;
+        return step;
+    }
+
+    /** Returns the slot whose content it decides, or the node whose place it does. */
+    @Nullable
+    Object subject() {
+        return kind == SET ? target : node;
+    }
 }

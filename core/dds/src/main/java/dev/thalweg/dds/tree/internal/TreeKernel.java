@@ -1,7 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
@@ -12,6 +11,7 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TreeKernel
         implements
-        Kernel<ChannelOperation, TreeEvent>,
+        IndependentKernel<ChannelOperation, TreeEvent>,
         RepeatingKernel,
         Describer.Source,
         DeletingKernel.Source,
@@ -107,6 +107,7 @@ public final class TreeKernel
     private final Contents contents;
     private final Duplicates duplicates;
     private final EarlyEncoding early;
+    private final LateEncoding late;
     private final InitialContent initial;
     private @Nullable Host host;
     private @Nullable Editor editor;
@@ -138,6 +139,7 @@ public final class TreeKernel
         contents = new Contents(forest, revisions);
         duplicates = new Duplicates(timeline, retention);
         early = new EarlyEncoding(timeline);
+        late = new LateEncoding(timeline, this::encodeAgain);
         initial = new InitialContent(timeline, contents, duplicates);
     }
 
@@ -237,9 +239,7 @@ public final class TreeKernel
     /** Returns whether a node is a part of the tree. */
     public TreeNode.Status status(Node node) {
         settle();
-        Node top = node.climb(null, false);
-        return top == forest.top ? TreeNode.Status.IN_DOCUMENT
-                : top == null || top.name != null ? TreeNode.Status.REMOVED : TreeNode.Status.DELETED;
+        return forest.status(node);
     }
 
     /** Returns a new UUID. */
@@ -270,7 +270,7 @@ public final class TreeKernel
         boolean changed = new Counterparts(timeline, duplicates, host().restores()).apply();
         if (changed) {
             early.clear();
-            encodePending();
+            encodePending(false);
             timeline.pending.forEach(Inverse::renew);
         }
         host().received();
@@ -297,16 +297,7 @@ public final class TreeKernel
         if (journals != null) {
             journals.accept(journal);
         }
-        Map<Node, List<String>> nodes = new LinkedHashMap<>();
-        for (Map.Entry<Place, @Nullable Node> entry : journal.entrySet()) {
-            Place place = entry.getKey();
-            if (place.node != entry.getValue()) {
-                List<String> keys = nodes.computeIfAbsent(place.owner, owner -> new ArrayList<>(1));
-                if (place instanceof Slot slot) {
-                    keys.add(slot.key);
-                }
-            }
-        }
+        Map<Node, List<String>> nodes = Forest.changedKeys(journal);
         return new Changes(!forest.schema.equals(watchedSchema), nodes.remove(forest.top) != null, nodes);
     }
 
@@ -324,6 +315,7 @@ public final class TreeKernel
         if (unreadUntil == Commit.NEVER) {
             throw new IllegalStateException(unread);
         }
+        late.finish();
         settle();
         tidy();
         Commit first = showsInitial() ? new Commit(revisions.generate(), host().reference()) : null;
@@ -376,6 +368,7 @@ public final class TreeKernel
     @Override
     public ChannelOperation restore(JsonValue contents, int reference) throws ProtocolException {
         JsonObject json = JsonCasts.object(contents, "the operation of a tree");
+        late.finish();
         host().changing();
         if (!STALE_VERSION.equals(json.get("version"))) {
             TreeSummary.requireVersion(json, "the operation of a tree");
@@ -394,6 +387,9 @@ public final class TreeKernel
         }
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
+        if (operation.has("refreshers")) {
+            duplicates.restored();
+        }
         noteUndo(commit);
         addPending(commit);
         host().received();
@@ -427,6 +423,10 @@ public final class TreeKernel
         early.clear();
         Commit commit = own ? commitOf(operation) : null;
         boolean known = commit != null && !commit.stale && commit.sentAs == null;
+        if (!late.isEmpty() && !known && (own || ((TreeOperation) operation).has("schema"))) {
+            late.finish();
+        }
+        late.finishBefore(context.minimumSequenceNumber());
         if (commit != null && commit.undoable != null) {
             commit.undoable.sequenced(context.sequenceNumber());
         }
@@ -462,11 +462,11 @@ public final class TreeKernel
     public boolean prepareResubmission(Predicate<JsonValue> more) {
         int reference = host().reference();
         tidy();
-        if (!early.due(reference)) {
+        if (!late.isEmpty() || !early.due(reference)) {
             return true;
         }
         settled = false;
-        return early.advance(reference, commit -> encode(commit, ChangeWriter.Purpose.RESUBMISSION), more);
+        return early.advance(reference, this::encodeAgain, more);
     }
 
     @Override
@@ -480,11 +480,34 @@ public final class TreeKernel
     }
 
     @Override
+    public boolean encodesLate() {
+        return !late.isEmpty();
+    }
+
+    @Override
     public Withdrawal<ChannelOperation, TreeEvent> withdrawal() {
         host().changing();
         settled = false;
         early.clear();
+        late.clear();
         return new TreeWithdrawal(this, timeline, repetition);
+    }
+
+    @Override
+    public boolean isIndependent(ChannelOperation operation) {
+        host().changing();
+        showTrunk();
+        return encodesLate() && commitOf(operation).reference >= timeline.lastRemote
+                && IndependentCommits.isIndependent(timeline, commitOf(operation));
+    }
+
+    @Override
+    public List<TreeEvent> dropOldest(ChannelOperation operation) {
+        showTrunk();
+        IndependentCommits.dropOldest(timeline);
+        late.renew();
+        host().received();
+        return List.of();
     }
 
     @Override
@@ -531,6 +554,7 @@ public final class TreeKernel
     @Override
     public @Nullable String prepareSummary(int minimumSequenceNumber) {
         settled = false;
+        late.finishBefore(minimumSequenceNumber);
         timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
         if (timeline.minimum < unreadUntil) {
             return unread;
@@ -598,14 +622,14 @@ public final class TreeKernel
     }
 
     static Commit commitOf(ChannelOperation operation) {
-        return Objects.requireNonNull(((TreeOperation) operation).commit());
+        return Objects.requireNonNull(((TreeOperation) operation).commit);
     }
 
     /* `own` is the pending commit for which the operation was sent, or null. */
     private void receive(JsonValue operation, OperationContext context, @Nullable Commit own) {
         settled = false;
         try {
-            JsonObject json = ((TreeOperation) read(operation)).json();
+            JsonObject json = ((TreeOperation) read(operation)).json;
             int reference = context.referenceSequenceNumber();
             Session author = revisions.session(json.string("originatorId"));
             if (author == revisions.local() && own == null) {
@@ -616,14 +640,13 @@ public final class TreeKernel
             }
             timeline.show(author, reference);
             boolean local = own != null && repetition.identify(own, json, author, reference);
+            forest.expiredOrder = timeline.after(context.minimumSequenceNumber());
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
             Commit commit = decode(json, reference, false);
             commit.local = local;
             if (own == null) {
                 host().applied(commit, context.clientId());
                 duplicates.received(commit);
-            } else if (local && own.undoesSequenced()) {
-                duplicates.sentAs(own, commit);
             }
             timeline.receive(commit, context.sequenceNumber());
             repetition.keep();
@@ -673,7 +696,7 @@ public final class TreeKernel
                 changeset.add(json);
                 changes.add(ChangeReader.apply(json, forest, wire));
                 if (purpose == ChangeWriter.Purpose.EDIT) {
-                    verify(change);
+                    forest.verify(change);
                 }
             }
             done = true;
@@ -695,18 +718,9 @@ public final class TreeKernel
         return commit.operation;
     }
 
-    /* Checks that what was read back has done what was meant, wherever it can be seen. */
-    private void verify(Change meant) {
-        for (int i = 0; i < meant.steps.size(); i++) {
-            Step step = meant.steps.get(i);
-            Node node = step.node;
-            Place place = step.target == null && node != null ? node.place : step.target;
-            if (place != null && place.node != (step.target == null ? null : node) && !Node.isGone(place)
-                    && forest.inDocument(place.owner) && (node == null || node.climb(null, true) == forest.top)) {
-                throw new IllegalStateException("the operation for an edit of " + place.owner.type()
-                        + " has another effect than the edit");
-            }
-        }
+    private TreeOperation encodeAgain(Commit commit) {
+        settled = false;
+        return encode(commit, ChangeWriter.Purpose.RESUBMISSION);
     }
 
     private void noteUndo(Commit commit) {
@@ -742,11 +756,13 @@ public final class TreeKernel
             early.clear();
             repetition.validate();
         }
-        encodePending();
+        encodePending(encodesLate());
     }
 
-    /** Encodes the pending commits for the present state. */
-    void encodePending() {
+    /** Encodes the pending commits for the present state, now or {@linkplain LateEncoding later}. */
+    void encodePending(boolean later) {
+        late.clear();
+        boolean canWait = true;
         int reference = host().reference();
         List<Commit> commits = new ArrayList<>(timeline.pending);
         timeline.showTrunk(timeline.end());
@@ -763,10 +779,15 @@ public final class TreeKernel
             commit.lostAt = Commit.NEVER;
             commit.repeats = false;
             commit.sentAs = null;
-            if (!early.use(commit, reference)) {
-                encode(commit, ChangeWriter.Purpose.RESUBMISSION);
+            if (later) {
+                canWait &= late.add(commit);
+            } else if (!early.use(commit, reference)) {
+                encodeAgain(commit);
             }
             addPending(commit);
+        }
+        if (!canWait) {
+            late.finish();
         }
         host().received();
     }

@@ -8,20 +8,42 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An encoded commit.
- *
- * @param json   the operation
- * @param commit the commit if it is this client's, otherwise null
- */
-record TreeOperation(JsonObject json, @Nullable Commit commit) implements ChannelOperation, FieldWrite {
+/** An encoded commit. */
+final class TreeOperation implements ChannelOperation, FieldWrite {
     /* The limit of every channel for the operations that it sends. */
     private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() - 4;
     /* The deepest node whose edits fit: the path to the root takes 10 levels, each further node 5, and a mark up to 8. */
     private static final int MAX_NODE_DEPTH = (MAX_DEPTH - 18) / 5;
 
+    /** The commit if it is this client's, otherwise null. */
+    final @Nullable Commit commit;
+    JsonObject json;
+    /** What has yet to encode it, or null. Until then, {@link #json} is an earlier form. */
+    @Nullable
+    LateEncoding late;
+
+    TreeOperation(JsonObject json, @Nullable Commit commit) {
+        this.json = json;
+        this.commit = commit;
+    }
+
+    /** Returns whether one of its changes has a member, either itself or in its data. */
+    boolean has(String member) {
+        boolean found = false;
+        if (json.get("changeset") instanceof JsonArray changes) {
+            for (JsonValue change : changes.values()) {
+                found |= change instanceof JsonObject object
+                        && (object.get("data") instanceof JsonObject data ? data : object).has(member);
+            }
+        }
+        return found;
+    }
+
     @Override
     public JsonValue toJson() {
+        while (late != null) {
+            late.advance();
+        }
         return json;
     }
 

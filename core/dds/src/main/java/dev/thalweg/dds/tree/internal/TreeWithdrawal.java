@@ -3,9 +3,12 @@ package dev.thalweg.dds.tree.internal;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.tree.TreeEvent;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +21,10 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final Repetition repetition;
     private final Map<Cell, @Nullable Cell> anchors = new HashMap<>();
     /* The cell before each pending one, as the user has seen them. */
-    private final Map<Cell, Cell> previous = new HashMap<>();
+    private final Map<Cell, @Nullable Cell> previous = new HashMap<>();
+    /* The nodes and slots whose history has changed, and the kept commits that edit them, whose undos change with it. */
+    private final Set<@Nullable Object> subjects = new HashSet<>();
+    private final List<Commit> affected = new ArrayList<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -31,10 +37,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         for (Commit commit : timeline.pending) {
             for (Change change : commit.changes) {
                 for (Change.NewCell created : change.cells) {
-                    int position = Cells.before(created.cell(), false);
-                    if (position > 0) {
-                        previous.put(created.cell(), created.cell().owner.cells().at(position - 1));
-                    }
+                    previous.put(created.cell(), Cells.previous(created.cell()));
                 }
             }
         }
@@ -57,15 +60,35 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
             for (Change.NewCell created : change.cells) {
                 Cell anchor = created.anchor();
                 if (anchors.containsKey(anchor)) {
-                    while (anchor != null && anchor.block == null) {
+                    while (anchor != null && anchor.block == null && !creates(change, anchor)) {
                         anchor = previous.get(anchor);
                     }
                     anchors.put(created.anchor(), anchor);
                 }
             }
-            repetition.validate(commit, change, anchors);
+            // A restored commit can have been made for another schema.
+            repetition.validate(commit, change, anchors, schemaLost || !timeline.revisions.isOwn(commit.revision));
+            if (commit.refusal != null || !change.required.isEmpty()) {
+                // It has been emptied, or its constraints may have another result now.
+                addSubjects(change);
+            }
+            for (Step step : change.steps) {
+                if (subjects.contains(step.subject())) {
+                    affected.add(commit);
+                    break;
+                }
+            }
         }
         return commit.refusal != null || commit.reverts != null && commit.reverts.rolledBack ? null : operation;
+    }
+
+    private static boolean creates(Change change, Cell cell) {
+        for (Change.NewCell created : change.cells) {
+            if (created.cell() == cell) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -80,15 +103,23 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         Commit commit = TreeKernel.commitOf(operation);
         schemaLost |= Commit.changesSchema(commit.changes);
         commit.changes.forEach(change -> Repetition.skipCells(change, anchors));
+        commit.changes.forEach(this::addSubjects);
         commit.rollBack();
         Repetition.discard(commit, null);
+    }
+
+    private void addSubjects(Change change) {
+        change.steps.forEach(step -> subjects.add(step.subject()));
     }
 
     /* The tree finds its events by comparing. */
     @Override
     protected List<TreeEvent> finished(List<TreeEvent> all) {
-        kernel.encodePending();
-        timeline.pending.forEach(Inverse::renew);
+        kernel.encodePending(timeline.pending.size() > LateEncoding.FEW);
+        for (Commit commit : timeline.pending) {
+            commit.firstOrder = Math.min(commit.firstOrder, commit.revision.order);
+        }
+        affected.forEach(Inverse::renew);
         return all;
     }
 }
