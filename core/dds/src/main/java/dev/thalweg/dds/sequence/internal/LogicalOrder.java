@@ -60,8 +60,10 @@ final class LogicalOrder {
     void place(@Nullable Run left, Run run) {
         unlink(run);
         Run last = withCopies(left == null ? edge : left);
-        while (!run.pending() && last.next.pending() && RunTree.compare(last.next, run) < 0) {
-            last = last.next;
+        Run next = last.next;
+        for (int passed = 0; next.pending() ? RunTree.compare(next, run) < 0
+                : next.live == 0 && run.pending() && sequence.copies.changed && passed++ < REACH; next = next.next) {
+            last = next.pending() && (next.shown > 0 || !run.pending()) ? next : last;
         }
         link(last, run);
     }
