@@ -332,6 +332,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }
+                // A copy of the store has left this batch out. Its author will take it back when it learns that.
+                missesCopy |= container.parts.recent.isPassed(marks.batchId(), message.referenceSequenceNumber());
                 first = first.metadata().size() == 0 ? marks : first;
                 open = marks.batch() == null ? open : marks.batch();
                 problem = worse(problem, checks.batchId(marks.batchId(), clientId));

@@ -112,6 +112,12 @@ final class RecentBatches {
         return batch != null && StoredBatch.distance(id, batch.id()) >= 0;
     }
 
+    /** Returns whether a later batch of the same origin has been sequenced after a sequence number. */
+    boolean isPassed(@Nullable String id, int after) {
+        Batch batch = id == null ? null : last.get(origin(id));
+        return batch != null && batch.sequenceNumber() > after && StoredBatch.distance(id, batch.id()) > 0;
+    }
+
     private static String origin(String id) {
         return id.substring(0, Math.max(0, id.lastIndexOf('_')));
     }

@@ -197,6 +197,7 @@ final class Replay {
      * origin, because they were rejected, so the later ones must do without them here as well.
      */
     private List<StoredBatch> withoutLeftOut(StoredBatches stopped, int before) throws ProtocolException {
+        stopped.container.restores.followCopies();
         List<StoredBatch> all = stopped.rebase(before, before);
         List<String> ids = new ArrayList<>();
         all.forEach(batch -> ids.add(batch.id));

@@ -461,6 +461,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 }
             }
         }
+        container.restores.followCopies();
         rebase(context.sequenceNumber() - 1, reference);
         return true;
     }

@@ -1,5 +1,7 @@
 package dev.thalweg.dds.sequence.internal;
 
+import java.util.Map;
+import java.util.TreeMap;
 import dev.thalweg.dds.internal.Original;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,23 @@ public final class Reordering {
     /* The number of edits so far. */
     private int count;
 
-    private Reordering() {}
+    private final Sequence original;
+    /* The units that were removed since the mark: the runs of the original, and the names in the target. */
+    private final List<Run> removed;
+    private final TreeMap<Integer, @Nullable Original> sequencedNames = new TreeMap<>();
+
+    private Reordering(Sequence original, Sequence target) {
+        this.original = original;
+        removed = removed(original);
+        int units = 0;
+        for (Run run : removed(target)) {
+            sequencedNames.put(units, target.copies.name(run, 0, 0));
+            units += run.length;
+        }
+        if (units != unitsBefore(null)) {
+            sequencedNames.clear();
+        }
+    }
 
     /** Notes which units a sequence has now. */
     public static void mark(Sequence sequence) {
@@ -46,7 +64,7 @@ public final class Reordering {
     public static @Nullable Reordering of(Sequence original, Sequence target) {
         List<Block> available = parts(target);
         List<Block> wanted = parts(original);
-        Reordering reordering = new Reordering();
+        Reordering reordering = new Reordering(original, target);
         // The first block takes insertions at the start, and the last one those at invalid positions.
         reordering.blocks.add(new Block(-1, 0));
         int[] next = {0, 1};
@@ -72,14 +90,53 @@ public final class Reordering {
     private static List<Block> parts(Sequence sequence) {
         List<Block> parts = new ArrayList<>();
         sequence.positions().forEach(0, sequence.length(), (run, from, to) -> {
-            boolean later = run.pending() ? run.insertion.order > sequence.markedOrder
-                    : run.insertion.sequenceNumber > sequence.markedAt;
+            boolean later = isLater(sequence, run.insertion);
             while (parts.isEmpty() || parts.size() % 2 == 0 != later) {
                 parts.add(new Block(parts.size(), 0));
             }
             parts.get(parts.size() - 1).length += to - from;
         });
         return parts;
+    }
+
+    private static boolean isLater(Sequence sequence, @Nullable Stamp stamp) {
+        return stamp != null
+                && (stamp.pending() ? stamp.order > sequence.markedOrder : stamp.sequenceNumber > sequence.markedAt);
+    }
+
+    private static List<Run> removed(Sequence sequence) {
+        List<Run> runs = new ArrayList<>();
+        for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
+            if (isLater(sequence, run.firstRemoval())) {
+                runs.add(run);
+            }
+        }
+        return runs;
+    }
+
+    private int unitsBefore(@Nullable Run tombstone) {
+        int units = 0;
+        for (int i = 0; i < removed.size() && removed.get(i) != tombstone; i++) {
+            units += removed.get(i).length;
+        }
+        return units;
+    }
+
+    /* Returns the name in the target of a unit whose removal is pending only in the original, or null. */
+    private @Nullable Original sequenced(Original name) {
+        int distance = count + original.pendingSent;
+        for (Stamp removal : original.pending) {
+            Run run = distance == -name.removal() ? original.tree.find(name.position(), View.before(removal)) : null;
+            if (removed.contains(run)) {
+                int unit = unitsBefore(run) + original.tree.foundOffset;
+                Map.Entry<Integer, @Nullable Original> first = sequencedNames.floorEntry(unit);
+                Original found = first == null ? null : first.getValue();
+                return first == null || found == null ? null
+                        : new Original(found.removal(), found.position() + unit - first.getKey(), -1, null);
+            }
+            distance -= removal.sentCount();
+        }
+        return null;
     }
 
     /** Returns the position in the target of a unit of the original. Other numbers are returned unchanged. */
@@ -125,8 +182,9 @@ public final class Reordering {
         Original names = null;
         for (Original name = insert.original(); name != null; name = name.beside()) {
             // The name of a pending removal counts edits and positions, so that removal must have been passed on unchanged.
-            if (name.removal() >= (differs ? 0 : -count)) {
-                names = Original.join(names, new Original(name.removal(), name.position(), name.exchanged(), null));
+            Original kept = name.removal() >= (differs ? 0 : -count) ? name : sequenced(name);
+            if (kept != null) {
+                names = Original.join(names, new Original(kept.removal(), kept.position(), name.exchanged(), null));
             }
         }
         return insert.at(start(index) + offset, names);
