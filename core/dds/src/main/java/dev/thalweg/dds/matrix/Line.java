@@ -45,9 +45,9 @@ final class Line {
         return lines.isNewer(index, Integer.MAX_VALUE - 1);
     }
 
-    /** Returns whether it still existed when a crossing line had been removed. Its copies lack their common cell then. */
-    boolean outlasts(Line crossing) {
-        return lines.removedAt(index) > crossing.lines.removedAt(crossing.index);
+    /** Returns whether its copies lack the cell of a crossing line, because that was removed before any was made. */
+    boolean returnsWithout(Line crossing) {
+        return lines.returnsAfter(index, crossing.lines.removedAt(crossing.index));
     }
 
     /** Returns the last of its successors, or else this line. */

@@ -61,13 +61,13 @@ final class Lines extends Units {
         }
     }
 
-    /* A line that was removed earlier returns with its values, if these lines are back by then. */
+    /* A crossing line returns with its values, if these lines are back by then. */
     @Override
     protected boolean isNeeded(int start, int end) {
         boolean[] needed = {false};
         for (Line line : written(start, end)) {
             axis.cells.forEach(line,
-                    (other, content) -> needed[0] |= other.lines.mayReturn(other.index) && line.outlasts(other));
+                    (other, content) -> needed[0] |= other.lines.mayReturn(other.index) && line.returnsWithout(other));
         }
         return needed[0];
     }
@@ -76,6 +76,9 @@ final class Lines extends Units {
     protected void replaced(int start, int length, Units others, int otherStart) {
         for (Line line : written(start, start + length)) {
             Line other = ((Lines) others).open(otherStart + line.index - start);
+            if (line.successor != other && !line.isPending()) {
+                axis.kernel.returned(line);
+            }
             other.replacement = null;
             line.replacement = other;
             line.successor = other;

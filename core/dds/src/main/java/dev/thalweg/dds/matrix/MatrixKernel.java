@@ -280,6 +280,15 @@ final class MatrixKernel
         return changed;
     }
 
+    /** Called for a removed line that is back. The pending copies that were made while it was removed lack its cells. */
+    void returned(Line line) {
+        cells.forEach(line, (crossing, content) -> {
+            if (line.returnsWithout(crossing) && crossing.newest().isPending() && Cells.shown(content) != null) {
+                missed.add(line.lines.axis.rows ? new Write(line, crossing, null) : new Write(crossing, line, null));
+            }
+        });
+    }
+
     /* Gives a pending copy the present value of a cell of its original, below what the user has written there. */
     private void copy(Write original) {
         Line row = original.row.newest();

@@ -109,7 +109,7 @@ public final class Revertible {
         Map<Line, Object> contents = new LinkedHashMap<>();
         axis.cells.forEach(original, contents::put);
         for (Line other : new ArrayList<>(contents.keySet())) {
-            if (other.outlasts(original)) {
+            if (other.returnsWithout(original)) {
                 contents.putIfAbsent(other.newest(), contents.get(other));
             }
         }

@@ -60,6 +60,12 @@ public abstract class Units {
         return run != null && run.insertion.sequenceNumber > sequenceNumber;
     }
 
+    /** Returns whether a unit has no copy from the time up to a sequence number. */
+    public final boolean returnsAfter(int index, int sequenceNumber) {
+        Run run = run(index);
+        return run != null && (run.copy == null ? Stamp.PENDING : run.copy.insertion.sequenceNumber) > sequenceNumber;
+    }
+
     /** Returns the sequence number of the removal of a unit, or the highest integer if none has been sequenced. */
     public final int removedAt(int index) {
         Run run = run(index);
