@@ -84,6 +84,8 @@ final class Oracle {
         /** The last operation with which an undo may have cleared its cell, also in a removed row or column. */
         int overwrittenAt;
         boolean collectable;
+        /** Whether it is a block that a user has divided, by inserting another one directly behind one of its words. */
+        boolean divided;
         /** The card with which its owner has moved it, or null. */
         String movedWith;
         /** The text of a card. */
@@ -245,8 +247,15 @@ final class Oracle {
         }
         if (change.reverts) {
             order.returned.addAll(change.adds);
-        } else {
-            order.see(change.after, change.adds, null);
+            return;
+        }
+        order.see(change.after, change.adds, null);
+        View.Entry left = null;
+        for (View.Entry entry : change.after.entries) {
+            if (entry.name().startsWith("b") && change.adds.contains(entry.name()) && left.place().equals(View.BETWEEN)) {
+                items.get(left.name()).places.forEach(block -> items.get(block).divided = true);
+            }
+            left = entry;
         }
     }
 
@@ -480,7 +489,7 @@ final class Oracle {
             Supplier<String> message = () -> entry + " belongs in " + item.places;
             if (!entry.place().equals(View.BETWEEN) || !block.places.contains(entry.parent())) {
                 report(new Violation(NOTHING_STRAYS, message.get()));
-            } else if (latest().has(block.name) && order.swapped.add(entry.name())) {
+            } else if (latest().has(block.name) && order.swapped.add(entry.name()) && !block.divided) {
                 excuse(Excuse.REPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
             }
         }
