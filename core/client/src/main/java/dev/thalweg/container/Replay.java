@@ -68,16 +68,14 @@ final class Replay {
         Replay theirs = new Replay(services, documentId, schema, other);
         int end = copy.end();
         rebase();
-        for (PendingBatch batch : current.container.submissions.pending.batches) {
-            List<PendingOp> applied = new ArrayList<>(batch.operations);
-            // Ids would become final with values that the service does not give them.
-            applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
-            OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
-            other.addUnprocessed(List.of(new SequencedMessage(Original.STORED, other.end() + 1,
-                    current.container.minimumSequenceNumber(), other.end() + 1 - end, end, message.type(),
-                    message.contents(), message.metadata(), null, null, 0)));
-        }
-        theirs.advance(other.end());
+        theirs.rebase();
+        // In the other order, it turns out which edits of this copy lose their place.
+        Replay reversed = new Replay(services, documentId, schema, copy.upTo(end));
+        reversed.copy.listening = copy.listening;
+        reversed.receive(theirs.current.container);
+        reversed.current.container.dispose();
+        theirs.receive(current.container);
+        copy.addReturnedOf(reversed.copy);
         // If both copies have a batch, what it withholds is still pending in this one.
         theirs.current.copy.replaceUnsent(List.of());
         theirs.rebase();
@@ -88,6 +86,21 @@ final class Replay {
             copy.batches.add(moved);
         }
         copy.addUnsent(other.unsent);
+    }
+
+    /* Applies the pending batches of another container as if they were sequenced. */
+    private void receive(Container other) throws ProtocolException {
+        int end = copy.end();
+        for (PendingBatch batch : other.submissions.pending.batches) {
+            List<PendingOp> applied = new ArrayList<>(batch.operations);
+            // Ids would become final with values that the service does not give them.
+            applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
+            OutboundMessage message = OutboundMessage.grouped(applied, batch.batchId);
+            copy.addUnprocessed(List.of(new SequencedMessage(Original.STORED, copy.end() + 1,
+                    other.minimumSequenceNumber(), copy.end() + 1 - end, end, message.type(), message.contents(),
+                    message.metadata(), null, null, 0)));
+        }
+        advance(copy.end());
     }
 
     private void rebase() {

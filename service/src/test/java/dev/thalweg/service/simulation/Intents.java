@@ -104,7 +104,7 @@ final class Intents {
         }
     }
 
-    /** Notes that the joined edits of several tabs cannot show what their user has overwritten or removed in another one. */
+    /** Notes that the joined edits of several tabs cannot show what their user has overwritten in another one. */
     void joined(View work) {
         List<Change> changes = sendable();
         for (Change change : changes) {
@@ -112,8 +112,7 @@ final class Intents {
                 Oracle.Item item = oracle.item(entry.name());
                 if (item != null && !work.has(item.name)) {
                     item.dropped |= changes.stream().anyMatch(other -> other.tab != change.tab
-                            && (other.writes.contains(entry.place()) || change.after.lineage(entry).stream()
-                                    .anyMatch(name -> other.before.has(name) && !other.after.has(name))));
+                            && other.writes.contains(entry.place()));
                 }
             }
         }
