@@ -151,6 +151,10 @@ public final class Copies {
         View view = viewBefore(run.insertion, name.removal());
         long key = key(name.removal(), name.position());
         Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
+        if (unit == null && view == null && run.pending() && name.removal() > 0) {
+            var unused = standIn(run, key, 1);
+            return true;
+        }
         // A summary in a store has no names, so that its tombstones can be behind later units.
         if (unit == null || unit.removals == null
                 || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
@@ -176,7 +180,7 @@ public final class Copies {
                     : next == null ? run.length : (int) Math.min(run.length, next - key);
             Run rest = run.length > length ? sequence.tree.split(run, length) : null;
             if (original == null && view == null && stamp.pending()) {
-                original = standIn(run, key);
+                original = standIn(run, key, run.length);
             }
             if (original != null && original.removals != null
                     && (name.removal() < 0 || view == null || original.removedAt() == name.removal())) {
@@ -239,9 +243,9 @@ public final class Copies {
         }
     }
 
-    /* A store has the name of a pending copy, but not its tombstone. */
-    private Run standIn(Run copy, long key) {
-        Run tombstone = new Run("", 0, copy.length, JsonObject.EMPTY, Stamp.OLD);
+    /* A store has the names in a pending insertion, but not their tombstones. */
+    private Run standIn(Run copy, long key, int length) {
+        Run tombstone = new Run("", 0, length, JsonObject.EMPTY, Stamp.OLD);
         tombstone.removals = new Link(Stamp.OLD, null);
         sequence.tree.insertBefore(RunTree.nearest(copy, Item.SEQUENCED, true), tombstone, null);
         LogicalOrder.link(copy.previous, tombstone);
