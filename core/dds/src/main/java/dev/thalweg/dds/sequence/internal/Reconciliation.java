@@ -112,9 +112,10 @@ public final class Reconciliation {
         addPending(withRemovals ? from.removals : null, stamps);
         for (Stamp stamp : stamps) {
             // An undo and its redo cancel out, and leave alone what another client has brought back.
-            boolean redo = from.overtaken && from.pending() && stamp.undoes
-                    && stamp.edit instanceof SequenceEdit.Remove;
-            if (!redo && !to.has(stamp)) {
+            // A user who has seen both, and has removed only the copy, wants to keep the other.
+            boolean cancels = from.overtaken && from.pending() && stamp.edit instanceof SequenceEdit.Remove
+                    && (stamp.undoes || to.shown > 0 && stamp.rewritten == null && stamp.reference >= to.insertion.sequenceNumber);
+            if (!cancels && !to.has(stamp)) {
                 sequence.stamp(to, stamp);
             }
             if (!from.pending()) {
