@@ -64,6 +64,8 @@ final class Withdrawing {
     private boolean repeatable = true;
     /* Whether a move in a tree is withdrawn, which may have brought back a removed node. */
     private boolean moved;
+    /* The number of the newest batch with an undo that would have written a withdrawn value again. */
+    private int corrected;
 
     private Withdrawing(Container container) {
         this.container = container;
@@ -158,7 +160,7 @@ final class Withdrawing {
     private int newestAffected(List<PendingBatch> batches, int withdrawn) {
         DeletedWork deletions = submissions.returns.deletions;
         deletions.renew();
-        int newest = withdrawn;
+        int newest = Math.max(withdrawn, corrected);
         for (PendingBatch batch : batches) {
             if (batch.number > newest && (moved || undoes(batch) || deletions.editsDetached(batch))) {
                 newest = batch.number;
@@ -269,6 +271,7 @@ final class Withdrawing {
                 if (again == null) {
                     return false;
                 } else if (again != edit.operation()) {
+ corrected = again.repeatable(true) ? batch.number : corrected;
                     operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()),
                             edit.undoes(), false);
                 }
