@@ -100,6 +100,8 @@ final class Shrink {
         }
         Constants.rewrite(compiler.getRoot());
         Locals.rewrite(compiler.getRoot());
+        // The first child has the externs.
+        GlobalNames.rewrite(Trees.last(compiler.getRoot()));
         return exported(compiler.toSource(), outside);
     }
 
