@@ -109,6 +109,10 @@ final class UndoSteps {
             Change restore = new Change(tab, tab.container, oracle.at(number - 1), number);
             restore.touched.addAll(oracle.touched(number - 1, number, (same, any) -> true));
             restore.complete(oracle.at(number));
+            // Like any move, its undo brings back a card that another user has removed concurrently.
+            restore.before.entries.stream().filter(card -> card.isCard() && restore.after.entries.stream()
+                    .anyMatch(moved -> moved.name().equals(card.name()) && !moved.place().equals(card.place())))
+                    .forEach(card -> restore.moves.add(card.name()));
             restore.decides = true;
             Entry entry = new Entry(restore);
             entry.isRestore = true;
