@@ -1,5 +1,6 @@
 package dev.thalweg.history.internal;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;
@@ -8,27 +9,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the messages after the point of a restore. If they have been deleted or exceed a limit, the restore goes on
- * without them and says so. Every other failure ends it.
+ * without them and says so. Every other failure ends it, and so does the deletion of the point itself.
  */
 final class RestoreLog<X extends Exception> implements Restorer.Log {
     private static final String DELETED = "the operations since the point have been deleted";
 
     private final Replay<X> replay;
+    private final int point;
     private @Nullable Replica follower;
     private Lineage lineage = Lineage.empty();
 
     /** Follows what is stored now, so that little is left to do while other restores wait. */
     RestoreLog(Replay<X> replay, Replica earlier) throws X, HistoryException {
         this.replay = replay;
+        point = earlier.sequenceNumber();
         if (!Lineage.isNeeded(earlier.container())) {
             return;
         }
         try {
-            if (earlier.sequenceNumber() < replay.source().oldest()) {
+            if (point < replay.source().oldest()) {
                 giveUp(DELETED);
                 return;
             }
-            Replica second = replay.replicaAt(earlier.sequenceNumber());
+            Replica second = replay.replicaAt(point);
             follower = second;
             lineage = Lineage.of(earlier.container(), second);
         } catch (HistoryException e) {
@@ -53,7 +56,28 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         } catch (ProtocolException e) {
             throw Replay.unreadable(e);
         }
+        try {
+            // What has been erased since the request must not come back.
+            if (point < sequenceNumber && !isNamed()) {
+                var unused = Points.messages(replay.source(), point, point + 1);
+            }
+        } catch (HistoryException e) {
+            if (e.status() != 503) {
+                throw e;
+            }
+        } catch (ProtocolException e) {
+            throw Replay.unreadable(e);
+        }
         return lineage;
+    }
+
+    private boolean isNamed() throws X, ProtocolException, HistoryException {
+        for (JsonObject version : replay.source().versions()) {
+            if (Points.of(version) == point) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void giveUp(HistoryException cause) throws HistoryException {

@@ -1,5 +1,6 @@
 package dev.thalweg.restore.internal;
 
+import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
@@ -213,6 +214,10 @@ public final class Restorer {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
             return;
         } catch (Exception e) {
+            if (e instanceof HistoryException gone && gone.status() == 410) {
+                fail(Failure.permanent(410, String.valueOf(gone.getMessage())));
+                return;
+            }
             errors.accept(e);
             fail(Failure.permanent(500, "The restore has failed: " + e));
             return;
