@@ -131,10 +131,7 @@ public final class Copies {
      */
     void inserted(Run run, @Nullable Original name, @Nullable Run left) {
         sequence.order.place(left, run);
-        Original neighbour = name != null && name.isCopy() ? name.beside() : name;
-        while (neighbour != null && !follow(run, neighbour)) {
-            neighbour = neighbour.beside();
-        }
+        follow(run, name != null && name.isCopy() ? name.beside() : name);
         if (name != null && name.isCopy()) {
             link(run.insertion, name);
         }
@@ -146,23 +143,25 @@ public final class Copies {
         return run.live > 0 && run.shown > 0;
     }
 
-    /* Puts a run behind a removed unit. Returns false if this client lacks that. */
-    private boolean follow(Run run, Original name) {
+    /* Puts a run behind the first of some removed units that this client has. */
+    private void follow(Run run, @Nullable Original name) {
+        if (name == null) {
+            return;
+        }
         View view = viewBefore(run.insertion, name.removal());
         long key = key(name.removal(), name.position());
         Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
-        if (unit == null && view == null && run.pending() && name.removal() > 0) {
-            var unused = standIn(run, key, 1);
-            return true;
-        }
         // A summary in a store has no names, so that its tombstones can be behind later units.
         if (unit == null || unit.removals == null
                 || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
-            return false;
+            follow(run, name.beside());
+            if (unit == null && view == null && run.pending() && name.removal() > 0) {
+                var unused = standIn(run, key, 1);
+            }
+            return;
         }
         shorten(unit, view == null ? 1 : sequence.tree.foundOffset + 1);
         sequence.order.place(unit, run);
-        return true;
     }
 
     /* Finds the tombstones of a name, as far as this client has them. */
