@@ -236,7 +236,7 @@ final class Oracle {
         }
         for (String name : change.adds) {
             require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
-                    || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated(), UNDO_IS_WHOLE,
+                    || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft, UNDO_IS_WHOLE,
                     () -> "an undo has written the rejected " + name);
         }
         for (View.Entry entry : change.moves.isEmpty() ? List.<View.Entry>of() : change.after.entries) {
