@@ -86,12 +86,22 @@ final class DeletedWork {
         List<PendingOp.Edit> missing = new ArrayList<>();
         for (PendingOp.Edit edit : edits) {
             Channel channel = replacement.stores.resolve(edit.owner().path());
-            if (channel != null && later.lacksPlace(channel, edit.operation())
+            if (channel != null && (ChannelDriver.positional(channel.object()) == null
+ ? later.lacksPlace(channel, edit.operation()) : later.isDetached(channel))
                     && !lacksPlace(edit.owner(), edit.operation())) {
                 missing.add(edit);
             }
         }
         return missing;
+    }
+
+    /** Returns those of some pending edits that have a place now, or that have none. */
+    List<PendingOp> select(List<PendingOp> operations, boolean placed) {
+        renew();
+        List<PendingOp> selected = new ArrayList<>(operations);
+        selected.removeIf(each -> !(each instanceof PendingOp.Edit edit) || edit.automatic()
+                || lacksPlace(edit.owner(), edit.operation()) == placed);
+        return selected;
     }
 
     /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */

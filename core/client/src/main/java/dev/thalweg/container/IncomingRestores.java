@@ -1,5 +1,7 @@
 package dev.thalweg.container;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
@@ -18,6 +20,8 @@ final class IncomingRestores {
     String userId;
     private final Container container;
     private boolean wasCaughtUp;
+    /* The objects that a restore has changed under pending edits, since these were last reconciled. */
+    private final Set<SharedObject<?, ?>> overtaken = new HashSet<>();
 
     IncomingRestores(Container container) {
         this.container = container;
@@ -28,6 +32,9 @@ final class IncomingRestores {
         Quorum.Member sender = container.quorum.member(context.clientId());
         if (sender != null && RestoreClient.is(sender.client())) {
             container.submissions.returns.restoring();
+if (container.submissions.count() > 0) {
+overtaken.add(object);
+}
             ChannelDriver.restores(object).receiving(new Author(sender.client()), context);
         }
     }
@@ -52,9 +59,16 @@ final class IncomingRestores {
         if (object == null) {
             return false;
         }
-        boolean changed = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+        boolean[] changed = {false};
+        Runnable task = () -> changed[0] = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+        if (overtaken.remove(object) && channel.recognizes()) {
+            // In a tree, a pending removal can pass to a copy in which the user has worked.
+            container.submissions.returns.rearrange(channel, task);
+        } else {
+            task.run();
+        }
         report(channel, object);
-        return changed;
+        return changed[0];
     }
 
     /** Does the same before a rebase, but drops no edit with positions, because another client may have sent it. */

@@ -68,23 +68,18 @@ final class Replay {
         Replay theirs = new Replay(services, documentId, schema, other);
         int end = copy.end();
         rebase();
-        theirs.rebase();
-        // In the other order, it turns out which edits of this copy lose their place.
-        Replay reversed = new Replay(services, documentId, schema, copy.upTo(end));
-        reversed.copy.listening = copy.listening;
-        reversed.receive(theirs.current.container);
-        reversed.current.container.dispose();
         theirs.receive(current.container);
-        copy.addReturnedOf(reversed.copy);
         // If both copies have a batch, what it withholds is still pending in this one.
         theirs.current.copy.replaceUnsent(List.of());
         theirs.rebase();
         theirs.current.container.dispose();
+        current.container.submissions.returns.rearrange(null, () -> {
         for (StoredBatch batch : other.batches) {
             StoredBatch moved = batch.movedTo(end, batch.operations);
             current.restore(moved);
             copy.batches.add(moved);
         }
+        });
         copy.addUnsent(other.unsent);
     }
 

@@ -183,18 +183,42 @@ final class Returns {
         keeping.began(begun.state);
     }
 
+    /** Runs a task that changes or adds pending edits, and returns those that lose their place. */
+    void rearrange(@Nullable Channel channel, Runnable task) {
+        Keeper keeping = keeper;
+        if (keeping == null) {
+            task.run();
+            return;
+        }
+        StoredCopy state = keeping.capture(present(channel));
+        List<PendingOp> pending = new ArrayList<>();
+        container.submissions.forEach(pending::add);
+        List<PendingOp> placed = deletions.select(pending, true);
+        task.run();
+        state.unsent = new ArrayList<>();
+        deletions.select(placed, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, DELETED)));
+        if (!state.unsent.isEmpty()) {
+            keeping.began(state);
+            keeping.ended(state);
+        }
+    }
+
     /** Reports that an edit in a channel may not have had its intended effect. */
-    @SuppressWarnings("NullAway") // A keeper without a store takes null for the present state.
     void warn(Channel channel, String reason) {
         if (watches()) {
-            // Without a channel, it would rebase the pending batches, which may be on their way.
-            Map<Channel, EarlierView> before = new HashMap<>();
-            if (container.store == null) {
-                before.put(channel, null);
-            }
-            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, before);
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, present(channel));
             endIfDecided();
         }
+    }
+
+    /* Without a channel, a keeper without a store would rebase the pending batches, which may be on their way. */
+    @SuppressWarnings("NullAway") // It takes null for the present state.
+    private Map<Channel, EarlierView> present(@Nullable Channel channel) {
+        Map<Channel, EarlierView> views = new HashMap<>();
+        if (container.store == null) {
+            views.put(channel, null);
+        }
+        return views;
     }
 
     /** Called when an operation of this client has been sequenced. */

@@ -25,6 +25,10 @@ final class StoredReturns implements Returns.Keeper {
 
     @Override
     public StoredCopy capture(Map<Channel, EarlierView> before) {
+        if (before.isEmpty() && batches.owner == null) {
+            // With the later messages, its replay would rearrange the edits as this one is about to.
+            return copy.atLastEdit();
+        }
         int at = batches.container.sequenceNumber() - (before.isEmpty() ? 0 : 1);
         StoredCopy state = copy.upTo(at);
         state.batches.removeIf(batch -> batch.at > at);

@@ -29,8 +29,8 @@ public interface DeletingKernel {
             BiConsumer<ChannelOperation, BooleanSupplier> found);
 
     /**
-     * Returns whether an operation, which another container may have made, adds content to a place that does not exist.
-     * Operations with positions are never repeated after a change, so this is always false for them.
+     * Returns whether an operation adds content to a place that does not exist. One without positions may be that of
+     * another container.
      */
     default boolean lacksPlace(ChannelOperation operation) {
         return false;

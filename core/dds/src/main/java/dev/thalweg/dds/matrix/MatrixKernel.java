@@ -514,6 +514,13 @@ final class MatrixKernel
         }
     }
 
+    @Override
+    public boolean lacksPlace(ChannelOperation operation) {
+        Write write = ((MatrixOperation) operation).write;
+        return write != null && write.value != null && !write.copies
+                && (write.row.newest().position() < 0 || write.column.newest().position() < 0);
+    }
+
     private static boolean isRemoved(Line line, @Nullable Stamp after) {
         return line.lines.axis.sequence.positions().position(line.lines, line.index, View.after(after)) < 0;
     }

@@ -185,6 +185,22 @@ final class Removals implements DeletingKernel {
         }
     }
 
+    @Override
+    public boolean lacksPlace(ChannelOperation operation) {
+        Commit commit = TreeKernel.commitOf(operation);
+        kernel.settle();
+        for (Step step : commit.undoes > 0 ? List.<Step>of() : commit.steps()) {
+            if (step.node != null && step.target != null && isMissing(step.target)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isMissing(Place place) {
+        return !place.owner.equals(timeline.forest.top) && kernel.status(place.owner) != TreeNode.Status.IN_DOCUMENT;
+    }
+
     private static boolean isInside(Node node, List<Node> ancestors) {
         for (Node ancestor : ancestors) {
             if (ancestor.equals(node.climb(ancestor, false))) {
@@ -200,8 +216,7 @@ final class Removals implements DeletingKernel {
         kernel.settle();
         for (Node node : nodes) {
             Place place = node.place;
-            if (place == null || !place.owner.equals(timeline.forest.top)
-                    && kernel.status(place.owner) != TreeNode.Status.IN_DOCUMENT) {
+            if (place == null || isMissing(place)) {
                 return true;
             }
         }
