@@ -19,6 +19,8 @@ final class Line {
     /** The line to which its pending writes go when they are resubmitted. */
     @Nullable
     Line successor;
+    /** Whether it is a copy that this client has removed again, although its successor stays. */
+    boolean cancelled;
 
     Line(Lines lines, int index) {
         this.lines = lines;

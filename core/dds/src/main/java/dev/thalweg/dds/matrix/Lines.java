@@ -79,7 +79,8 @@ final class Lines extends Units {
             if (line.successor != other && !line.isPending()) {
                 axis.kernel.returned(line);
             }
-            other.replacement = null;
+            line.cancelled = line.isPending() && line.position() < 0 && other.position() >= 0;
+other.replacement = null;
             line.replacement = other;
             line.successor = other;
         }

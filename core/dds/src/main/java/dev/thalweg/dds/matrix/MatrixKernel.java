@@ -351,6 +351,9 @@ final class MatrixKernel
         // What takes the place of a copy has its own values, except in lines that only this client knows.
         write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
                 && !crossing.isPending();
+        // The writes of a redo and its undo cancel out with their line, unless they take back one of the user.
+        write.done |= write.copies && (write.row.cancelled || write.column.cancelled)
+                && !row.forgotten() && !column.forgotten() && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null);
         write.row = row;
         write.column = column;
         write.newer = null;
