@@ -92,13 +92,20 @@ final class Intents {
             return;
         }
         // The user has also seen the pending edits from the store, which are concurrent to earlier operations.
-        Set<String> open = concurrent((pending.getFirst().followsPending ? sendable() : pending).stream()
-                .mapToInt(change -> change.seen).min().orElseThrow());
+        int seen = (pending.getFirst().followsPending ? sendable() : pending).stream()
+                .mapToInt(change -> change.seen).min().orElseThrow();
+        Set<String> open = concurrent(seen);
         open.addAll(withdrawn);
         pending.forEach(change -> open.addAll(change.hidden));
         open.addAll(oracle.order.swapped);
-        oracle.requireSame(pending.getLast().after, oracle.at(point), open, Invariant.AS_INTENDED,
-                "the result of the edits of " + tab);
+        View wanted = pending.getLast().after;
+        String difference = wanted.difference(oracle.at(point), open);
+        if (difference != null) {
+            oracle.items().stream().filter(item -> item.replacedAt > seen && item.name.matches("[bw].*"))
+                    .forEach(item -> open.add(item.name));
+            oracle.excuse(Excuse.REPLACED, wanted.difference(oracle.at(point), open) == null, Invariant.AS_INTENDED,
+                    () -> "the result of the edits of " + tab + " differs" + difference);
+        }
         if (withdrawn.isEmpty() && !tab.isDraft) {
             oracle.requireRepaired(pending);
         }
@@ -149,7 +156,8 @@ final class Intents {
         } else if (reason.contains(".hours cannot be")) {
             // The service checks what was written to a removed card when that comes back.
             return world.changes.stream()
-                    .anyMatch(other -> other.invalid && !Collections.disjoint(other.touched, change.context));
+                    .anyMatch(other -> other.invalid && (!Collections.disjoint(other.touched, change.context)
+ || change.reverts && !Collections.disjoint(other.context, change.adds)));
         }
         Set<String> concurrent = oracle.touched(change.seen, world.head(), (number, author) -> author.tab() != tab);
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)

@@ -81,7 +81,7 @@ final class Oracle {
         int insertedAfter;
         /** The last restore, or undo of it, that may have replaced it because the log was deleted, or 0. */
         int replacedAt;
-        /** The last operation with which an undo may have cleared its cell, also in a removed row or column. */
+        /** The last operation with which an undo or restore may have cleared its cell, also in a removed row or column. */
         int overwrittenAt;
         boolean collectable;
         /** Whether it is a block that a user has divided, by inserting another one directly behind one of its words. */
@@ -103,6 +103,8 @@ final class Oracle {
     final Kept kept = new Kept(this);
     final Order order = new Order();
     final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
+    /** The reasons with which users have got work back. */
+    final Set<String> reasons = new HashSet<>();
     final TreeMap<Integer, Operation> operations = new TreeMap<>();
     /** The parts that can be edited although the document is locked, or null if it is not locked for certain. */
     List<String> lockExcept;
@@ -282,6 +284,8 @@ final class Oracle {
                 at(restore.point).names().stream().map(items::get).filter(Objects::nonNull)
                         .forEach(item -> item.replacedAt = number);
             }
+            at(restore.seen).without(at(restore.point)).stream().filter(View.Entry::isValue)
+                    .map(entry -> items.get(entry.name())).filter(Objects::nonNull).forEach(item -> item.overwrittenAt = number);
             intended.addAll(at(restore.point).changesAndMoves(at(restore.seen)));
             intended.addAll(touched(restore.seen, number, (each, other) -> true));
         }
@@ -555,6 +559,8 @@ final class Oracle {
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
+        excuses.forEach(excuse -> require(reasons.contains(excuse.notice), NOTHING_STRAYS,
+                () -> "nobody was told: " + excuse.notice));
         require(overwritten.isEmpty(), NOTHING_VANISHES,
                 () -> "an undo has overwritten a concurrent value of " + overwritten.keySet());
         for (View.Entry entry : last.entries) {

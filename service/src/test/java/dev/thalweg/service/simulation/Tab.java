@@ -172,6 +172,7 @@ final class Tab {
         View view = new View(document);
         world.note(name + " gets back " + view.without(world.oracle.latest()) + ": " + edits.getFirst().reason());
         user.returned.addAll(view.names());
+        edits.forEach(edit -> world.oracle.reasons.add(edit.reason()));
         intents.joined(view);
     }
 

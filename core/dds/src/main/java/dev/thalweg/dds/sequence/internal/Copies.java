@@ -328,6 +328,8 @@ public final class Copies {
                         && (insert.original() == null || !named && restore.reverts(insert.original().removal()));
                 restores.replaced |= !named && !stamp.undoes && insert.content() instanceof String
                         && stamp.get(0).previous.removedAt() == sequence.window.newest;
+            } else if (stamp.size() > 0 && !(stamp.get(0).content instanceof Units)) {
+                restores.replaced |= !named && stamp.get(0).removedAt() == sequence.window.newest;
             }
         }
     }
