@@ -157,6 +157,7 @@ final class Backend {
 
     boolean saveVersion(Random random) {
         int point = Math.max(0, point(random));
+        oracle.kept.named.add(point);
         history.request(HistoryRequest.SAVE_VERSION,
                 JsonObject.builder().put("name", "Draft").put("sequenceNumber", point).build(),
                 call("saving a version", point, version -> {

@@ -1,5 +1,7 @@
 package dev.thalweg.service.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.thalweg.container.Container;
 import java.util.TreeMap;
 
@@ -7,6 +9,8 @@ import java.util.TreeMap;
 final class Kept {
     /** Whether an erasure is running, whose first point is not known yet. */
     boolean erasing;
+    /** The points that somebody has tried to name. Only these can be restored without their history. */
+    final Set<Integer> named = new HashSet<>();
 
     private final Oracle oracle;
     /* For each time, the last sequence number. */

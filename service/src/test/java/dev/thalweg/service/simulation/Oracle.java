@@ -280,7 +280,7 @@ final class Oracle {
             items.values().stream().filter(item -> item.replacedAt > 0).forEach(item -> item.replacedAt = number);
         }
         if (restore != null) {
-            if (kept.mayLack(restore.point)) {
+            if (kept.mayLack(restore.point) && kept.named.contains(restore.point)) {
                 at(restore.point).names().stream().map(items::get).filter(Objects::nonNull)
                         .forEach(item -> item.replacedAt = number);
             }
