@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.MatrixEvent;
@@ -260,6 +261,27 @@ class SharedMatrixContainerTest {
         assertSettlesAs("b");
         undo.undoOperation();
         assertSettlesAs("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aCellReturnsWhenTwoUsersUndoTheRemovalsOfItsLines(boolean rowFirst, boolean offline) {
+        UndoRedoStackManager rows = undoFor("ab cd");
+        UndoRedoStackManager columns = new UndoRedoStackManager(ben.container);
+        columns.track(his);
+        hers.removeRows(0, 1);
+        assertSettlesAs("cd");
+        his.removeCols(0, 1);
+        assertSettlesAs("d");
+        Container second = (rowFirst ? ben : ada).container;
+        if (offline) {
+            second.disconnect();
+        }
+        (rowFirst ? rows : columns).undoOperation();
+        rig.service.settle();
+        (rowFirst ? columns : rows).undoOperation();
+        second.connect();
+        assertSettlesAs("ab cd");
     }
 
     @Test

@@ -21,6 +21,8 @@ final class Line {
     Line successor;
     /** Whether it is a copy that this client has removed again, although its successor stays. */
     boolean cancelled;
+    /** Whether an undo of this client has copied it. */
+    boolean copied;
 
     Line(Lines lines, int index) {
         this.lines = lines;
@@ -49,7 +51,9 @@ final class Line {
 
     /** Returns whether its copies lack the cell of a crossing line, because that was removed before any was made. */
     boolean returnsWithout(Line crossing) {
-        return lines.returnsAfter(index, crossing.lines.removedAt(crossing.index));
+        int removal = crossing.lines.removedAt(crossing.index);
+        // A copy of this client has the cell even then, and may have cleared it since.
+        return lines.removedAt(index) > removal || !copied && lines.returnsAfter(index, removal);
     }
 
     /** Returns the last of its successors, or else this line. */

@@ -76,7 +76,7 @@ final class Lines extends Units {
     protected void replaced(int start, int length, Units others, int otherStart) {
         for (Line line : written(start, start + length)) {
             Line other = ((Lines) others).open(otherStart + line.index - start);
-            if (line.successor != other && !line.isPending()) {
+            if (line.successor != other && !line.isPending() && !line.copied) {
                 axis.kernel.returned(line);
             }
             line.cancelled = line.isPending() && line.position() < 0 && other.position() >= 0;

@@ -104,6 +104,7 @@ public final class Revertible {
     /* The writes need no record: reverting the insertion removes them, and the removal keeps their values. */
     private void copy(Line original, Line copy) {
         original.replacement = copy;
+        original.copied = true;
         Axis axis = copy.lines.axis;
         List<Write> writes = new ArrayList<>();
         Map<Line, Object> contents = new LinkedHashMap<>();
