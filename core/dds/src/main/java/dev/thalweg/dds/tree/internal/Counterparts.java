@@ -40,6 +40,7 @@ final class Counterparts {
 
     /** Returns whether a pending commit has changed. */
     boolean apply() {
+        forgetReplaced();
         Set<Node> edited = new HashSet<>();
         for (Commit commit : timeline.pending) {
             for (Step step : commit.undoesSequenced() ? List.<Step>of() : commit.steps()) {
@@ -76,6 +77,27 @@ final class Counterparts {
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         keepOrder();
         return changed;
+    }
+
+    /* A node has no counterpart if the undo of a restore removes its copy before another undo brings it back. */
+    private void forgetReplaced() {
+        Map<String, Node> removed = new HashMap<>();
+        for (Commit commit : timeline.pending) {
+            for (Step step : commit.undoesSequenced() ? commit.steps() : List.<Step>of()) {
+                Node top = step.node;
+                if (top != null && top.exists()) {
+                    duplicates.visit(top, (id, node) -> {
+                        if (step.kind == Step.DETACH) {
+                            // The removal itself still goes to the counterpart.
+                            var unused = counterpart(node);
+                            removed.put(id, node);
+                        } else if (removed.containsKey(id) && removed.remove(id) != node) {
+                            present.remove(id);
+                        }
+                    });
+                }
+            }
+        }
     }
 
     /* Gives returning nodes the cells of `Duplicates.beforeCopies`, and lets the insertions after them follow. */
