@@ -28,6 +28,8 @@ final class StoredOpening {
     final List<Failure> failures = new ArrayList<>();
     /* The sequence number of the stored state whose container was last replaced before it had opened, or -1. */
     private int replacedAt = -1;
+    /* How often that state may be found again, because the write of its replacement has failed. */
+    private int retries = 2;
 
     StoredOpening(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema) {
         this.store = store;
@@ -235,7 +237,7 @@ final class StoredOpening {
                 @Override
                 public void failed(Failure failure) {
                     stored.whenClosed(() -> {
-                        if (stored.container() == restored.container || storedAt <= replacedAt) {
+                        if (stored.container() == restored.container || storedAt <= replacedAt && retries-- <= 0) {
                             outcome.failed(failure);
                         } else {
                             // The container was replaced while it waited for its objects. The store has the new one.
