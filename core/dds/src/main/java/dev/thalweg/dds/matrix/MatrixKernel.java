@@ -265,7 +265,7 @@ final class MatrixKernel
         local = false;
         boolean changed = Reconciliation.run(rows.sequence);
         changed |= Reconciliation.run(columns.sequence);
-        added.clear();
+        added.removeIf(write -> !write.unsent);
         lastRows = null;
         lastColumns = null;
         changed |= !missed.isEmpty();
