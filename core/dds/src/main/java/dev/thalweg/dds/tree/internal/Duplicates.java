@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import java.util.Collections;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeNode;
@@ -28,6 +29,8 @@ final class Duplicates {
     private final Set<Node> arrived = new LinkedHashSet<>();
     /* The results of `beforeCopies`, and the cells that they stand for. */
     private final Map<Cell, Cell> origins = new HashMap<>();
+    /* The nodes that undos of this client have brought back. The undo of a restore can do the same for their copies. */
+    private final Set<Node> revived = new HashSet<>();
     private int survivors;
     /** Whether nodes have arrived while commits were pending, since these were last given their {@link Counterparts}. */
     boolean due;
@@ -62,10 +65,11 @@ final class Duplicates {
 
     /** Forgets the nodes that have been freed. The forest must show the whole trunk. */
     void sweep() {
-        if (!isNeeded() || arrived.size() > 2 * survivors + MIN_GARBAGE) {
+        if (!isNeeded() || arrived.size() + revived.size() > 2 * survivors + MIN_GARBAGE) {
             arrived.removeIf(node -> !isNeeded() || !node.exists());
             origins.keySet().removeIf(cell -> !isNeeded() || Node.isGone(cell));
-            survivors = arrived.size();
+            revived.removeIf(node -> !isNeeded() || !node.exists());
+            survivors = arrived.size() + revived.size();
         }
     }
 
@@ -78,7 +82,12 @@ final class Duplicates {
             }
         }
         Set<Node> doubled = new HashSet<>();
-        for (Node other : tops.isEmpty() ? Set.<Node>of() : arrived) {
+        List<Node> others = new ArrayList<>(tops.isEmpty() ? Set.of() : arrived);
+        if (!Collections.disjoint(arrived, returned)) {
+            others.addAll(revived);
+        }
+        revived.addAll(returned);
+        for (Node other : others) {
             visit(other, (id, node) -> {
                 Node top = tops.get(id);
                 if (top != null && !top.contains(node) && forest.inDocument(node)) {
@@ -98,6 +107,12 @@ final class Duplicates {
             }
         }
         return found;
+    }
+
+    /** Returns the copy of a removed node, or else that node. */
+    Node current(Node node) {
+        String identity = node.value() != null || forest.inDocument(node) ? "" : identity(node);
+        return identity.isEmpty() ? node : arrived().getOrDefault(identity, node);
     }
 
     /**
