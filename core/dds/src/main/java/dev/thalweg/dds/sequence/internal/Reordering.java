@@ -28,12 +28,17 @@ public final class Reordering {
         }
     }
 
+    /** A part of a removal: the number of its edit and its start, in the original and in the target. */
+    private record Piece(int edit, int start, int length, int targetEdit, int targetStart) {}
+
     /* In the order of the original. */
     private final List<Block> blocks = new ArrayList<>();
     /* Whether the order differs at all. */
     private boolean differs;
-    /* The number of edits so far. */
+    /* The number of edits so far, and of those that have resulted. */
     private int count;
+    private int targetCount;
+    private final List<Piece> pieces = new ArrayList<>();
 
     private final Sequence original;
     /* The units that were removed since the mark: the runs of the original, and the names in the target. */
@@ -139,6 +144,17 @@ public final class Reordering {
         return null;
     }
 
+    /* Returns the name in the target of a unit that a converted edit has removed, or null. */
+    private @Nullable Original pending(Original name) {
+        for (Piece piece : pieces) {
+            int offset = name.position() - piece.start;
+            if (piece.edit >= count + name.removal() && offset >= 0 && offset < piece.length) {
+                return new Original(piece.targetEdit - targetCount, piece.targetStart + offset, -1, null);
+            }
+        }
+        return null;
+    }
+
     /** Returns the position in the target of a unit of the original. Other numbers are returned unchanged. */
     public int unit(int position) {
         int offset = position;
@@ -181,12 +197,13 @@ public final class Reordering {
         blocks.get(index).length += insert.length();
         Original names = null;
         for (Original name = insert.original(); name != null; name = name.beside()) {
-            // The name of a pending removal counts edits and positions, so that removal must have been passed on unchanged.
-            Original kept = name.removal() >= (differs ? 0 : -count) ? name : sequenced(name);
+            // The name of a pending removal counts edits and positions.
+            Original kept = name.removal() < -count ? sequenced(name) : differs && name.removal() < 0 ? pending(name) : name;
             if (kept != null) {
                 names = Original.join(names, new Original(kept.removal(), kept.position(), name.exchanged(), null));
             }
         }
+        targetCount++;
         return insert.at(start(index) + offset, names);
     }
 
@@ -200,6 +217,10 @@ public final class Reordering {
             before += block.length;
             if (length > 0) {
                 int at = start(i) + from;
+if (annotate == null) {
+pieces.add(new Piece(count, before - block.length + from, length, targetCount, at));
+}
+targetCount++;
                 converted.add(annotate == null ? new SequenceEdit.Remove(at, at + length)
                         : new SequenceEdit.Annotate(at, at + length, annotate.values(), annotate.adjustments()));
                 block.length -= annotate == null ? length : 0;
