@@ -94,16 +94,10 @@ final class EarlierVersion implements DocumentService {
         }
         document.load(version, end, Outcome.<@Nullable Loaded>then(outcome, loaded -> {
             if (loaded == null) {
-                // An erasure replaces the summaries of the points that it keeps.
-                DocumentVersions.find(document, end, Outcome.then(outcome, found -> {
-                    if (Objects.equals(found.version, version)) {
-                        outcome.succeeded(null);
-                    } else {
-                        version = found.version;
-                        var unused = load(outcome);
-                    }
-                }));
-                return;
+                findAgain(outcome, () -> {
+ var unused = load(outcome);
+ }, () -> outcome.succeeded(null));
+return;
             }
             // During an upgrade, a node of an earlier release may answer, which also sends the later messages.
             List<SequencedMessage> messages = new ArrayList<>(loaded.messages());
@@ -111,6 +105,19 @@ final class EarlierVersion implements DocumentService {
             outcome.succeeded(new Loaded(loaded.summary(), messages, loaded.complete()));
         }));
         return () -> {};
+    }
+
+    /* An erasure replaces the summaries of the points that it keeps. */
+    private void findAgain(Outcome<?> outcome, Runnable replaced, Runnable missing) {
+        if (!point) {
+            missing.run();
+            return;
+        }
+        DocumentVersions.find(document, end, Outcome.then(outcome, found -> {
+            Runnable next = Objects.equals(found.version, version) ? missing : replaced;
+            version = found.version;
+            next.run();
+        }));
     }
 
     @Override
@@ -124,7 +131,7 @@ final class EarlierVersion implements DocumentService {
         }
         document.summary(version, Outcome.<@Nullable StoredSummary>then(outcome, stored -> {
             if (stored == null) {
-                outcome.failed(Failure.permanent(404, "document " + documentId() + " has no version " + version));
+                findAgain(outcome, () -> latestSummary(outcome), () -> outcome.failed(Failure.permanent(404, "document " + documentId() + " has no version " + version)));
                 return;
             }
             summary = stored;
