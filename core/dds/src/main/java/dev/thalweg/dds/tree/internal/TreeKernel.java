@@ -490,6 +490,7 @@ public final class TreeKernel
         settled = false;
         early.clear();
         late.clear();
+        timeline.pending.forEach(commit -> duplicates.due |= commit.undoesSequenced());
         return new TreeWithdrawal(this, timeline, repetition);
     }
 
