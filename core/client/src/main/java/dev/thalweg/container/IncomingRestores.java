@@ -71,7 +71,7 @@ overtaken.add(object);
         return changed[0];
     }
 
-    /** Does the same before a rebase, but drops no edit with positions, because another client may have sent it. */
+    /** Does the same before a rebase, but cancels no removal with its undo, because another client may have sent it. */
     void followCopies() {
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = edited(channel);
@@ -79,8 +79,8 @@ overtaken.add(object);
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
                 var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
-            } else if (container.store != null && ChannelDriver.positional(object) == null) {
-                // The store is about to forget what was concurrent to an undo. No later edit depends on that undo.
+            } else if (container.store != null) {
+                // The store is about to forget what was concurrent to an undo. No position depends on that undo.
                 var unused = reconcile(channel);
             }
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Copies {
     /** Whether the edits of another client that are applied next belong to a restore. */
     public boolean restoring;
-    /** Whether another client may have sent the pending edits, so that a {@link Reconciliation} must drop none. */
+    /** Whether another client may have sent the pending edits, so that a {@link Reconciliation} cancels none. */
     public boolean shared;
 
     /** Whether a chain has changed since the last {@link Reconciliation}. */

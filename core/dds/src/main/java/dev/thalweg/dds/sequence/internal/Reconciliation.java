@@ -40,7 +40,9 @@ public final class Reconciliation {
                 }
             }
         }
-        while (!due.isEmpty() && !sequence.copies.shared) {
+        // The service takes an overtaken copy from no client, and a store would forget that it is one.
+due.removeIf(copy -> sequence.copies.shared && !copy.overtaken);
+while (!due.isEmpty()) {
             // From the right, each copy is next to its original, and can be replaced without an event.
             due.sort((one, other) -> RunTree.compare(other, one));
             List<Run> later = new ArrayList<>();
