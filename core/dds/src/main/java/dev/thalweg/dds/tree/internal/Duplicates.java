@@ -1,11 +1,11 @@
 package dev.thalweg.dds.tree.internal;
 
-import java.util.Collections;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -125,8 +125,8 @@ final class Duplicates {
         Cell first = null;
         for (Cell left = arrived.isEmpty() ? null : Cells.previous(cell); left != null; left = Cells.previous(left)) {
             if (left.node != null) {
-                boolean copy = left.order > emptied.revision.order && arrived.contains(left.node);
-                if (!hasOriginalAfter(cell, origins.get(left), copy ? identity(left.node) : "")) {
+                if (left.order < emptied.revision.order || !hasOriginalAfter(cell, origins.get(left),
+                        arrived.contains(left.node) ? identity(left.node) : "")) {
                     break;
                 }
                 first = left;
