@@ -1,7 +1,5 @@
 package dev.thalweg.container;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
@@ -10,7 +8,9 @@ import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.protocol.Client;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tells data structures which operations belong to a restore, because that matters for their undo. */
@@ -20,7 +20,8 @@ final class IncomingRestores {
     String userId;
     private final Container container;
     private boolean wasCaughtUp;
-    /* The objects that a restore has changed under pending edits, since these were last reconciled. */
+    /* Whether a restore has arrived under the pending edits, and the objects that others have changed since their reconciliation. */
+    private boolean restored;
     private final Set<SharedObject<?, ?>> overtaken = new HashSet<>();
 
     IncomingRestores(Container container) {
@@ -32,10 +33,12 @@ final class IncomingRestores {
         Quorum.Member sender = container.quorum.member(context.clientId());
         if (sender != null && RestoreClient.is(sender.client())) {
             container.submissions.returns.restoring();
-if (container.submissions.count() > 0) {
-overtaken.add(object);
-}
+            restored = true;
             ChannelDriver.restores(object).receiving(new Author(sender.client()), context);
+        }
+        restored = restored && container.submissions.count() > 0;
+        if (restored) {
+            overtaken.add(object);
         }
     }
 
