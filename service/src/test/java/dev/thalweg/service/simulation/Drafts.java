@@ -178,7 +178,7 @@ final class Drafts {
 
         private void failed(Failure failure, boolean edited, boolean ifUnchanged) {
             int code = failure.code();
-            if (code == 0 && tab.container.disposed()) {
+            if (code == 0 && (tab.container.disposed() || failure.message().startsWith("only a part"))) {
                 // The history was erased while the batch was on its way, or its repetition was rejected.
                 requireExpected(failure, oracle.kept.mayLack(point - 1) || !batches().isEmpty());
                 stored = true;
