@@ -101,8 +101,7 @@ final class MemberNames {
         members.sort(Comparator.comparing((String member) -> -uses.getOrDefault(member, 0))
                 .thenComparing(Comparator.naturalOrder()));
         List<BitSet> used = new ArrayList<>();
-        List<String> names = new ArrayList<>();
-        Map<String, String> given = new HashMap<>();
+        List<List<String>> colours = new ArrayList<>();
         for (String member : members) {
             BitSet owned = owners.getOrDefault(member, all);
             int colour = 0;
@@ -111,10 +110,18 @@ final class MemberNames {
             }
             if (colour == used.size()) {
                 used.add(new BitSet());
-                names.add(fresh());
+                colours.add(new ArrayList<>());
             }
             used.get(colour).or(owned);
-            given.put(member, names.get(colour));
+            colours.get(colour).add(member);
+        }
+        // The first letters are those of the most frequent variables, and have the shortest codes.
+        colours.sort(
+                Comparator.comparingInt(same -> -same.stream().mapToInt(member -> uses.getOrDefault(member, 0)).sum()));
+        Map<String, String> given = new HashMap<>();
+        for (List<String> same : colours) {
+            String name = fresh();
+            same.forEach(member -> given.put(member, name));
         }
         return given;
     }
