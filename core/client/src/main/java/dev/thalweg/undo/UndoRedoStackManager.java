@@ -340,6 +340,8 @@ public final class UndoRedoStackManager {
             // A rollback of the transaction would revert the edits of the undo, but not the change of the stacks.
             throw new IllegalStateException("undo and redo are not possible during a transaction");
         }
+        // An editor does not tell when it undoes a step from its own stack.
+        removeBlocked(from);
         Step step = from.pollLast();
         if (step == null) {
             return UndoOutcome.NOTHING;

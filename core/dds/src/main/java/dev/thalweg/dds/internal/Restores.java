@@ -43,6 +43,8 @@ public final class Restores {
     public int undoes;
     /** The increment that is being undone or redone, unless the undo comes from a store. */
     public @Nullable Undoable reverted;
+    /** Whether the edit that is being submitted is an undo from the own stack of an editor. It is no step of the document. */
+    public boolean editorUndoes;
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
 

@@ -10,6 +10,8 @@ public final class Undoable {
     /** Whether it undoes that restore. */
     boolean undoes;
     boolean rolledBack;
+    /** Whether an editor has undone the edit from its own stack. */
+    public boolean undoneInEditor;
     /** While it is pending: the undo or redo of the restore before it. */
     @Nullable
     Undoable previous;
@@ -26,7 +28,7 @@ public final class Undoable {
         known = restores.all.size();
     }
 
-    /** Returns whether the edit must not be reverted, because a restore that is in effect has done so. */
+    /** Returns whether the edit must not be reverted, because an editor or a restore that is in effect has done so. */
     public boolean blocked() {
         boolean later = false;
         for (int i = 0; i < restores.all.size(); i++) {
@@ -42,7 +44,7 @@ public final class Undoable {
             }
             later |= each == restore;
         }
-        return false;
+        return undoneInEditor;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.string;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -106,7 +107,7 @@ final class CollaborativeString extends AbstractText {
             }
         }
         if (revertible) {
-            return new Part(string.revertibleOperation(group));
+            return new Part(string, string.revertibleOperation(group), false);
         }
         string.groupOperation(group);
         return null;
@@ -126,14 +127,20 @@ final class CollaborativeString extends AbstractText {
 
     /** Adds an operation of a restore to the undo stacks of the editors, before it is applied. */
     void recordRestore(Restore restore, StringOperation operation) {
-        recordStep(restore, () -> new Part(operation.revertible()));
+        recordStep(restore, () -> new Part(string, operation.revertible(), false));
     }
 
-    private record Part(Revertible revertible) implements UndoPart {
+    private record Part(SharedString string, Revertible revertible, boolean isUndo) implements UndoPart {
         @Override
         public @Nullable UndoPart revert() {
-            Revertible redo = revertible.revert();
-            return redo == null ? null : new Part(redo);
+            ChannelDriver.restores(string).editorUndoes = !isUndo;
+            try {
+                Revertible redo = revertible.revert();
+                revertible.undoable().undoneInEditor = true;
+                return redo == null ? null : new Part(string, redo, !isUndo);
+            } finally {
+                ChannelDriver.restores(string).editorUndoes = false;
+            }
         }
 
         @Override
