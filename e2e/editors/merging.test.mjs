@@ -295,6 +295,45 @@ test("the caret stays behind offline typing that returns into a range whose dele
     }
 });
 
+test("a resting caret returns with the text that another user has deleted and brought back", async (t) => {
+    const cases = [
+        [doc(p("north pier closed")), "pi|er", (ada) => ada.at("|north pier closed|").type(""), doc(p("north pi3er closed"))],
+        [doc(sales), "3|0", run("|south", deleteRow), doc(table(["north", "10", "20"], ["south", "330", "40"]))],
+    ];
+    for (const [start, caret, remove, expected] of cases) {
+        const [ada, bob, settle] = await twoEditors(t, kinds.SharedString, start);
+        bob.at(caret);
+        await settle();
+        remove(ada);
+        await settle();
+        ada.run(current.undo);
+        await settle();
+        assertDocument(bob.type("3").doc, expected);
+    }
+});
+
+test("a caret stays where its user has typed since its text was deleted", async (t) => {
+    const [ada, bob, settle] = await twoEditors(t, kinds.SharedString, doc(p("north pier closed")));
+    bob.at("pi|er");
+    await settle();
+    ada.at("|pier |").type("");
+    await settle();
+    bob.type("1");
+    await settle();
+    ada.run(current.undo);
+    await settle();
+    assertDocument(bob.type("2").doc, doc(p("north 12pier closed")));
+});
+
+test("the undo of the document does not revert that of an editor", async (t) => {
+    const [ada] = await twoEditors(t, kinds.SharedString, doc(p("north pier")));
+    const { container, text } = ada.options;
+    text.insertText(text.getLength() - 1, " closed");
+    ada.at("|closed|").type("").run(current.undo);
+    container.undo();
+    assert.equal(ada.doc.textContent, "north pier");
+});
+
 test("initial content appears once if a release writes it, too", () => {
     const content = doc(nested.child(1), table([cell("a", "b")]), tasks(plan(true, false)), p(styled("one", { color: "red" })));
     const [ada, bob] = [new TextDocument("ada"), new TextDocument("bob")];

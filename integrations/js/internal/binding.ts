@@ -3,6 +3,7 @@
 import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
 import { NULL_PREFIX } from "./blocks.js";
+import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { hash } from "./hash.js";
@@ -103,6 +104,8 @@ export class Binding {
     /* It has the same steps, and is used while the user suggests. */
     readonly #history: SuggestingUndo | undefined;
     readonly #cursors: Cursors | undefined;
+    /* Only the cursors of a shared string follow the undo of another user. */
+    readonly #caret: Caret | undefined;
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
@@ -133,6 +136,11 @@ export class Binding {
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
         this.#cursors = channel && new Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
+        this.#caret = container && new Caret(this.text, () => this.#selection(), (position) => {
+            if (!this.#composing && !this.delaying) {
+                editor.select(position);
+            }
+        });
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             this.#cursors?.edited(edits);
             if (origin === this.#undo || origin === this.#adopted) {
@@ -146,6 +154,11 @@ export class Binding {
             }
             if (origin !== this && origin !== this.#unrecorded) {
                 this.#changed(this.#checked(edits));
+            }
+            if (local && origin !== undefined) {
+                this.#caret?.edited(edits);
+            } else {
+                this.#caret?.changed(edits);
             }
         }));
         if (suggester) {
@@ -178,6 +191,7 @@ export class Binding {
         this.#listen("compositionupdate", () => this.#compose(true));
         this.#listen("compositionend", () => this.#compose(false));
         this.#listen("focusout", () => this.#compose(false));
+        this.#listen("focusout", () => this.#caret?.forget());
         this.#listen("focusin", () => this.selectionChanged());
     }
 
@@ -406,6 +420,7 @@ export class Binding {
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */
     selectionChanged(): void {
         this.#cursors?.moved();
+        this.#caret?.moved();
     }
 
     /** Returns the present selections of other users in this text. */
@@ -416,6 +431,7 @@ export class Binding {
     destroy(): void {
         this.#ends.splice(0).forEach((end) => end());
         this.#cursors?.close();
+        this.#caret?.forget();
         this.#undo.close();
         this.#delayed = [];
         this.#endHold();

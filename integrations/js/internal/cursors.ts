@@ -164,6 +164,17 @@ function follow({ anchor, head }: TextSelection, edits: readonly Edit[]): TextSe
     return newAnchor === undefined || newHead === undefined ? undefined : { anchor: newAnchor, head: newHead };
 }
 
+/** Returns a cursor for a position that an editor has reported. */
+export function cursorAt(text: CollaborativeText, wanted: number, affinity: "before" | "after"): JsonValue {
+    const position = Math.min(wanted, text.length);
+    try {
+        return text.cursor(position, affinity);
+    } catch {
+        // Editors can be told to select half of a surrogate pair.
+        return text.cursor(position - 1, affinity);
+    }
+}
+
 /** Sends the selection of one editor, and resolves those of other users in its text. */
 export class Cursors {
     /* The last value of each user that could be resolved. A newer one may arrive before the text that it refers to. */
@@ -277,7 +288,7 @@ export class Cursors {
             return;
         }
         // A caret is attached to the next character, so it stays behind what its user types.
-        const cursor = (position: number, other: number) => this.#cursor(position, position > other ? "before" : "after");
+        const cursor = (position: number, other: number) => cursorAt(this.text, position, position > other ? "before" : "after");
         const { name, color } = this.user;
         this.#sent = { id: randomId().slice(-ID_LENGTH), selection: { anchor, head }, old: false };
         this.channel.sender = this;
@@ -289,16 +300,6 @@ export class Cursors {
             head: cursor(head, anchor),
             ...(anchor !== head && { anchor: cursor(anchor, head) }),
         });
-    }
-
-    #cursor(wanted: number, affinity: "before" | "after"): JsonValue {
-        const position = Math.min(wanted, this.text.length);
-        try {
-            return this.text.cursor(position, affinity);
-        } catch {
-            // Editors can be told to select half of a surrogate pair.
-            return this.text.cursor(position - 1, affinity);
-        }
     }
 
     remote(): RemoteCursor[] {

@@ -132,6 +132,19 @@ class ProseMirrorIT {
     }
 
     @Test
+    void theCaretReturnsWithItsText() {
+        start("tiptap", "SharedString", "<p>low tide</p>");
+        select(7, 7);
+        page.evaluate("bob.editor.commands.deleteRange({ from: 2, to: 9 })");
+        awaitDocument("paragraph('l')");
+        page.evaluate("bob.editor.commands.undo()");
+        awaitDocument("paragraph('low tide')");
+
+        page.keyboard().type("-");
+        awaitDocument("paragraph('low ti-de')");
+    }
+
+    @Test
     void extensionsOfTiptap() {
         start("tiptap", "SharedString", "<div><p>one</p></div><pre><code>last</code></pre>");
         Keyboard keyboard = page.keyboard();

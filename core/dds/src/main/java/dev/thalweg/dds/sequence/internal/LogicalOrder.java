@@ -90,7 +90,7 @@ final class LogicalOrder {
         return left == edge ? 0 : RunTree.shownBefore(left) + left.length;
     }
 
-    /** Returns whether a tombstone is among removed units that this client can bring back, or next to pending ones. */
+    /** Returns whether a tombstone is among removed units that this client can bring back or has a cursor in, or next to pending ones. */
     static boolean isNeeded(Run tombstone) {
         Run left = tombstone;
         Run right = tombstone;
@@ -105,7 +105,8 @@ final class LogicalOrder {
     }
 
     private static boolean needsNeighbours(Run run) {
-        return run.live == 0 && (run.pending() || Tracked.current(run.tags) != null);
+        return run.live == 0 && (run.pending() || Tracked.current(run.tags) != null
+                || run.anchors != null && run.anchors.get(0).followsCopies);
     }
 
     /** Called when the insertion of a run has been sequenced. */
