@@ -176,7 +176,8 @@ final class ConflictingBatches {
         try {
             JsonValue translated = translation.apply(contents);
             return translated.equals(contents) ? operation
-                    : new StoredOperation(operation.kind, channel.envelope(translated), null, null).undoing(operation.undoes);
+                    : new StoredOperation(operation.kind, channel.envelope(translated), null, null)
+                            .undoing(operation.undoes);
         } catch (ProtocolException e) {
             return operation.withoutState();
         }

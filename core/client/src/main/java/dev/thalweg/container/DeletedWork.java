@@ -87,7 +87,7 @@ final class DeletedWork {
         for (PendingOp.Edit edit : edits) {
             Channel channel = replacement.stores.resolve(edit.owner().path());
             if (channel != null && (ChannelDriver.positional(channel.object()) == null
- ? later.lacksPlace(channel, edit.operation()) : later.isDetached(channel))
+                    ? later.lacksPlace(channel, edit.operation()) : later.isDetached(channel))
                     && !lacksPlace(edit.owner(), edit.operation())) {
                 missing.add(edit);
             }

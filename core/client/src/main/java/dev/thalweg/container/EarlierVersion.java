@@ -95,9 +95,9 @@ final class EarlierVersion implements DocumentService {
         document.load(version, end, Outcome.<@Nullable Loaded>then(outcome, loaded -> {
             if (loaded == null) {
                 findAgain(outcome, () -> {
- var unused = load(outcome);
- }, () -> outcome.succeeded(null));
-return;
+                    var unused = load(outcome);
+                }, () -> outcome.succeeded(null));
+                return;
             }
             // During an upgrade, a node of an earlier release may answer, which also sends the later messages.
             List<SequencedMessage> messages = new ArrayList<>(loaded.messages());
@@ -131,7 +131,8 @@ return;
         }
         document.summary(version, Outcome.<@Nullable StoredSummary>then(outcome, stored -> {
             if (stored == null) {
-                findAgain(outcome, () -> latestSummary(outcome), () -> outcome.failed(Failure.permanent(404, "document " + documentId() + " has no version " + version)));
+                findAgain(outcome, () -> latestSummary(outcome), () -> outcome
+                        .failed(Failure.permanent(404, "document " + documentId() + " has no version " + version)));
                 return;
             }
             summary = stored;

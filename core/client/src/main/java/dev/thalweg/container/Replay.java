@@ -74,11 +74,11 @@ final class Replay {
         theirs.rebase();
         theirs.current.container.dispose();
         current.container.submissions.returns.rearrange(null, () -> {
-        for (StoredBatch batch : other.batches) {
-            StoredBatch moved = batch.movedTo(end, batch.operations);
-            current.restore(moved);
-            copy.batches.add(moved);
-        }
+            for (StoredBatch batch : other.batches) {
+                StoredBatch moved = batch.movedTo(end, batch.operations);
+                current.restore(moved);
+                copy.batches.add(moved);
+            }
         });
         copy.addUnsent(other.unsent);
     }

@@ -271,7 +271,7 @@ final class Withdrawing {
                 if (again == null) {
                     return false;
                 } else if (again != edit.operation()) {
- corrected = again.repeatable(true) ? batch.number : corrected;
+                    corrected = again.repeatable(true) ? batch.number : corrected;
                     operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()),
                             edit.undoes(), false);
                 }

@@ -3,7 +3,6 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.MatrixEvent;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedMatrixContainerTest {

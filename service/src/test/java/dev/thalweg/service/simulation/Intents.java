@@ -157,7 +157,7 @@ final class Intents {
             // The service checks what was written to a removed card when that comes back.
             return world.changes.stream()
                     .anyMatch(other -> other.invalid && (!Collections.disjoint(other.touched, change.context)
- || change.reverts && !Collections.disjoint(other.context, change.adds)));
+                            || change.reverts && !Collections.disjoint(other.context, change.adds)));
         }
         Set<String> concurrent = oracle.touched(change.seen, world.head(), (number, author) -> author.tab() != tab);
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)

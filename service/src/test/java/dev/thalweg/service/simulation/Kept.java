@@ -1,8 +1,8 @@
 package dev.thalweg.service.simulation;
 
+import dev.thalweg.container.Container;
 import java.util.HashSet;
 import java.util.Set;
-import dev.thalweg.container.Container;
 import java.util.TreeMap;
 
 /** What the service must keep: the history of the retention time, and what was removed within the grace time. */

@@ -238,7 +238,8 @@ final class Oracle {
         }
         for (String name : change.adds) {
             require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
-                    || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft, UNDO_IS_WHOLE,
+                    || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft,
+                    UNDO_IS_WHOLE,
                     () -> "an undo has written the rejected " + name);
         }
         for (View.Entry entry : change.moves.isEmpty() ? List.<View.Entry>of() : change.after.entries) {
@@ -254,7 +255,8 @@ final class Oracle {
         order.see(change.after, change.adds, null);
         View.Entry left = null;
         for (View.Entry entry : change.after.entries) {
-            if (entry.name().startsWith("b") && change.adds.contains(entry.name()) && left.place().equals(View.BETWEEN)) {
+            if (entry.name().startsWith("b") && change.adds.contains(entry.name())
+                    && left.place().equals(View.BETWEEN)) {
                 items.get(left.name()).places.forEach(block -> items.get(block).divided = true);
             }
             left = entry;
@@ -285,7 +287,8 @@ final class Oracle {
                         .forEach(item -> item.replacedAt = number);
             }
             at(restore.seen).without(at(restore.point)).stream().filter(View.Entry::isValue)
-                    .map(entry -> items.get(entry.name())).filter(Objects::nonNull).forEach(item -> item.overwrittenAt = number);
+                    .map(entry -> items.get(entry.name())).filter(Objects::nonNull)
+                    .forEach(item -> item.overwrittenAt = number);
             intended.addAll(at(restore.point).changesAndMoves(at(restore.seen)));
             intended.addAll(touched(restore.seen, number, (each, other) -> true));
         }

@@ -1,7 +1,7 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.container.internal.Replica;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;
 import dev.thalweg.restore.internal.Restorer;

@@ -1,6 +1,5 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
@@ -10,6 +9,7 @@ import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;

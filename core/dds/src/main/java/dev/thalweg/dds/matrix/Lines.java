@@ -80,7 +80,7 @@ final class Lines extends Units {
                 axis.kernel.returned(line);
             }
             line.cancelled = line.isPending() && line.position() < 0 && other.position() >= 0;
-other.replacement = null;
+            other.replacement = null;
             line.replacement = other;
             line.successor = other;
         }

@@ -353,7 +353,8 @@ final class MatrixKernel
                 && !crossing.isPending();
         // The writes of a redo and its undo cancel out with their line, unless they take back one of the user.
         write.done |= write.copies && (write.row.cancelled || write.column.cancelled)
-                && !row.forgotten() && !column.forgotten() && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null);
+                && !row.forgotten() && !column.forgotten()
+                && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null);
         write.row = row;
         write.column = column;
         write.newer = null;

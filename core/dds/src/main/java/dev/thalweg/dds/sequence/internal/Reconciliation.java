@@ -41,8 +41,8 @@ public final class Reconciliation {
             }
         }
         // The service takes an overtaken copy from no client, and a store would forget that it is one.
-due.removeIf(copy -> sequence.copies.shared && !copy.overtaken);
-while (!due.isEmpty()) {
+        due.removeIf(copy -> sequence.copies.shared && !copy.overtaken);
+        while (!due.isEmpty()) {
             // From the right, each copy is next to its original, and can be replaced without an event.
             due.sort((one, other) -> RunTree.compare(other, one));
             List<Run> later = new ArrayList<>();
@@ -116,7 +116,8 @@ while (!due.isEmpty()) {
             // An undo and its redo cancel out, and leave alone what another client has brought back.
             // A user who has seen both, and has removed only the copy, wants to keep the other.
             boolean cancels = from.overtaken && from.pending() && stamp.edit instanceof SequenceEdit.Remove
-                    && (stamp.undoes || to.shown > 0 && stamp.rewritten == null && stamp.reference >= to.insertion.sequenceNumber);
+                    && (stamp.undoes || to.shown > 0 && stamp.rewritten == null
+                            && stamp.reference >= to.insertion.sequenceNumber);
             if (!cancels && !to.has(stamp)) {
                 sequence.stamp(to, stamp);
             }

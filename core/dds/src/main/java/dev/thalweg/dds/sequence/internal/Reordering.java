@@ -1,10 +1,10 @@
 package dev.thalweg.dds.sequence.internal;
 
-import java.util.Map;
-import java.util.TreeMap;
 import dev.thalweg.dds.internal.Original;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,7 +198,8 @@ public final class Reordering {
         Original names = null;
         for (Original name = insert.original(); name != null; name = name.beside()) {
             // The name of a pending removal counts edits and positions.
-            Original kept = name.removal() < -count ? sequenced(name) : differs && name.removal() < 0 ? pending(name) : name;
+            Original kept = name.removal() < -count ? sequenced(name)
+                    : differs && name.removal() < 0 ? pending(name) : name;
             if (kept != null) {
                 names = Original.join(names, new Original(kept.removal(), kept.position(), name.exchanged(), null));
             }
@@ -217,10 +218,10 @@ public final class Reordering {
             before += block.length;
             if (length > 0) {
                 int at = start(i) + from;
-if (annotate == null) {
-pieces.add(new Piece(count, before - block.length + from, length, targetCount, at));
-}
-targetCount++;
+                if (annotate == null) {
+                    pieces.add(new Piece(count, before - block.length + from, length, targetCount, at));
+                }
+                targetCount++;
                 converted.add(annotate == null ? new SequenceEdit.Remove(at, at + length)
                         : new SequenceEdit.Annotate(at, at + length, annotate.values(), annotate.adjustments()));
                 block.length -= annotate == null ? length : 0;

@@ -115,13 +115,14 @@ final class Counterparts {
         }
         cells.clear();
         // What was inserted behind a cell that a returning node has passed stays before that node.
- Map<@Nullable Cell, @Nullable Cell> passed = new HashMap<>();
-Log log = new Log();
+        Map<@Nullable Cell, @Nullable Cell> passed = new HashMap<>();
+        Log log = new Log();
         for (Commit commit : timeline.pending) {
             for (Change change : commit.changes) {
                 for (int i = 0; i < change.cells.size(); i++) {
                     Change.NewCell old = change.cells.get(i);
-                    change.cells.set(i, new Change.NewCell(old.cell(), passed.getOrDefault(old.anchor(), (Cell) moved(old.anchor())), old.name()));
+                    change.cells.set(i, new Change.NewCell(old.cell(),
+                            passed.getOrDefault(old.anchor(), (Cell) moved(old.anchor())), old.name()));
                 }
                 forest.declare(change, log);
                 for (int i = 0; i < change.steps.size(); i++) {
@@ -131,13 +132,14 @@ Log log = new Log();
                     Change.NewCell created = name == null || cell == null ? null
                             : duplicates.beforeCopies(cell, name, commit.revision);
                     if (cell != null && created != null) {
-                        for (Cell left = Cells.previous(cell); left != null && left != created.anchor(); left = Cells.previous(left)) {
- if (left.node == null && !cells.containsKey(left)) {
- passed.put(left, created.anchor());
- }
- }
- change.cells.add(created);
- forest.create(created, log);
+                        for (Cell left = Cells.previous(cell); left != null
+                                && left != created.anchor(); left = Cells.previous(left)) {
+                            if (left.node == null && !cells.containsKey(left)) {
+                                passed.put(left, created.anchor());
+                            }
+                        }
+                        change.cells.add(created);
+                        forest.create(created, log);
                         cells.put(cell, created.cell());
                         changed = true;
                     }

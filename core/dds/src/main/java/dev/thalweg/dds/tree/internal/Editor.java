@@ -199,7 +199,8 @@ public final class Editor {
                 }
                 int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
                 Node node = inverse.node();
-apply(new Step(kind, place == null && node != null ? duplicates.current(node) : node, place, revision.fresh()));
+                apply(new Step(kind, place == null && node != null ? duplicates.current(node) : node, place,
+                        revision.fresh()));
             }
             // The old place of a node may have been moved into the node since. The node stays where it is then.
             List<Inverse> possible = new ArrayList<>();
