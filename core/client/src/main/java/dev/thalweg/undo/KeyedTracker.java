@@ -176,7 +176,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
                 if (change.write != null && step != null) {
                     change.history.remove(change.write);
                     writeWithdrawn(change.history, change.write);
-                } else if (left != null) {
+                } else if (left != null && !left.withdrawing) {
                     change.history.replace(Objects.requireNonNull(Write.remaining(change.before)),
                             Write.remaining(left));
                 }
