@@ -104,6 +104,20 @@ final class DeletedWork {
         return selected;
     }
 
+    /** Returns the ids of the pending batches with an edit that has no place. */
+    Set<@Nullable String> unplacedBatches() {
+        renew();
+        Set<@Nullable String> ids = new HashSet<>();
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            for (PendingOp operation : batch.operations) {
+                if (operation instanceof PendingOp.Edit edit && lacksPlace(edit.owner(), edit.operation())) {
+                    ids.add(batch.batchId);
+                }
+            }
+        }
+        return ids;
+    }
+
     /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */
     boolean editsDetached(PendingBatch batch) {
         for (PendingOp operation : batch.operations) {

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import java.util.Set;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonValue;
@@ -159,6 +160,7 @@ final class Replay {
         StoredBatches stopped = current;
         int before = stopped.conflictAt - 1;
         List<StoredBatch> all = withoutLeftOut(stopped, before);
+        Set<@Nullable String> unplaced = stopped.container.submissions.returns.deletions.unplacedBatches();
         stopped.container.dispose();
         int first = 0;
         while (first < all.size() && !StoredBatch.contains(stopped.conflicting, all.get(first).id)) {
@@ -198,6 +200,14 @@ final class Replay {
         forEachOperation(stopped, end, conflict::sequenced);
         advance(end);
         conflict.restoreLater(conflict.needsComparison() ? load(before, all, first) : null);
+        // In the sequenced order, a removal can follow the move that had brought its node back.
+        List<PendingOp> placed = new ArrayList<>();
+        for (PendingBatch batch : current.container.submissions.pending.batches) {
+            if (!unplaced.contains(batch.batchId)) {
+                placed.addAll(batch.operations);
+            }
+        }
+        current.container.submissions.returns.returnUnplaced(placed, copy.atLastEdit());
     }
 
     /*

@@ -195,9 +195,15 @@ final class Returns {
         container.submissions.forEach(pending::add);
         List<PendingOp> placed = deletions.select(pending, true);
         task.run();
+        returnUnplaced(placed, state);
+    }
+
+    /** Returns those of some pending edits that have no place, with a state that shows them. */
+    void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
+        Keeper keeping = keeper;
         state.unsent = new ArrayList<>();
-        deletions.select(placed, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, DELETED)));
-        if (!state.unsent.isEmpty()) {
+        deletions.select(edits, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, DELETED)));
+        if (keeping != null && !state.unsent.isEmpty()) {
             keeping.began(state);
             keeping.ended(state);
         }
