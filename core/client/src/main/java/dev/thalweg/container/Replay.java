@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import java.util.Set;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonValue;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -102,6 +102,10 @@ final class Returns {
 
     /** Called before rejected batches are withdrawn. */
     void rejecting() {
+        if (run != null && !run.rejections) {
+            // A withdrawn move brings a node back without the edits that were withdrawn with it.
+            keepMissing(run);
+        }
         int newest = container.submissions.latest();
         if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
             prepared = new Run(keeper.capture(Map.of()), newest);
@@ -238,11 +242,16 @@ final class Returns {
     void restoring() {
         if (run != null && run.acknowledged) {
             run.acknowledged = false;
-            deletions.renew();
-            for (int i = 0; i < run.missing.size(); i++) {
-                if (run.missing.get(i).getAsBoolean()) {
-                    run.missing.set(i, () -> true);
-                }
+            keepMissing(run);
+        }
+    }
+
+    /* Lets the edits that are missing now return even if their places come back. */
+    private void keepMissing(Run open) {
+        deletions.renew();
+        for (int i = 0; i < open.missing.size(); i++) {
+            if (open.missing.get(i).getAsBoolean()) {
+                open.missing.set(i, () -> true);
             }
         }
     }
@@ -253,7 +262,8 @@ final class Returns {
             container.inbound.afterMessage(() -> {
                 PendingState pending = container.submissions.pending;
                 PendingBatch oldest = pending.batches.peekFirst();
-                if (run != null && (container.readOnly()
+                // Empty batches can still be pending when the document counts as saved.
+                if (run != null && (container.readOnly() || container.submissions.count() == 0
                         || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
                     // The rejections of this run may have taken away the place of a later edit.
                     Run later = prepared != null && oldest != null && oldest.number <= prepared.newest ? prepared
