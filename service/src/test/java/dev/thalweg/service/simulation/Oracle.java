@@ -407,7 +407,8 @@ final class Oracle {
             }
             // An undo writes what its step has replaced in the order of the service, or what it has overwritten itself.
             if (item.arrived && author.restore() == null && !isInRestoredCard(entry)
-                    && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name),
+                    && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name)
+                            || change.revertsRestore && name.equals(item.name) && change.touched.contains(name),
                             after.lineage(entry))
                     && !any((change, place) -> change.reverts && change.writes.contains(place),
                             List.of(entry.place()))) {
@@ -422,6 +423,9 @@ final class Oracle {
                 touched(author.restore().point, author.restore().seen, (each, other) -> true).stream().map(items::get)
                         .filter(inner -> inner != null && item.name.equals(inner.movedWith))
                         .forEach(inner -> inner.dropped = true);
+            }
+            if (author.restore() != null) {
+                order.returned.add(item.name);
             }
             item.arrived = true;
             item.arrivedAt = number;

@@ -12,7 +12,7 @@ final class Order {
     /** The items that were seen on both sides of another one. */
     final Set<String> swapped = new HashSet<>();
 
-    /** The items that an undo has brought back. They belong behind what others have inserted in their place. */
+    /** The items that an undo or a restore has brought back. They belong behind what others have inserted in their place. */
     final Set<String> returned = new HashSet<>();
     private final Set<Pair> seen = new HashSet<>();
 
@@ -51,8 +51,10 @@ final class Order {
         String name = view.entries.get(other).name();
         return other > added
                 ? view.entries.subList(0, added).stream().anyMatch(left -> seen.contains(new Pair(name, left.name()))
-                        || returned.contains(left.name()) && !seen.contains(new Pair(left.name(), name)))
+                        || returned.contains(left.name()) && (!seen.contains(new Pair(left.name(), name))
+                                || view.entries.get(other).place().equals(View.BETWEEN)))
                 : other < added - 1 && view.entries.subList(other + 1, view.entries.size()).stream()
-                        .anyMatch(right -> seen.contains(new Pair(right.name(), name)));
+                        .anyMatch(right -> view.entries.subList(0, other + 1).stream()
+                                .anyMatch(left -> seen.contains(new Pair(right.name(), left.name()))));
     }
 }
