@@ -130,12 +130,14 @@ class UndoAfterRestoreTest {
             int point = point();
             if (offline) {
                 ines.disconnect();
-                assertThat(ines.undo() && ines.undo()).isTrue();
+                assertThat(List.of(ines.undo(), ines.undo())).containsOnly(true);
             }
             omar.edit(plan -> plan.jobs().remove(0, 1));
             restore(omarClient, point);
             ines.connect();
-            assertThat(offline || ines.undo() && ines.undo()).isTrue();
+            if (!offline) {
+                assertThat(List.of(ines.undo(), ines.undo())).containsOnly(true);
+            }
             point();
             assertThat(ids()).containsExactly("figs", "limes", "pears", "plums")
                     .isEqualTo(omar.read(plan -> plan.values("id")));
