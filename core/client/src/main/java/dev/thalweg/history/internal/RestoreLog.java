@@ -71,6 +71,11 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         return lineage;
     }
 
+    @Override
+    public boolean isGone(Exception failure) {
+        return failure instanceof HistoryException cause && cause.status() == 410;
+    }
+
     private boolean isNamed() throws X, ProtocolException, HistoryException {
         for (JsonObject version : replay.source().versions()) {
             if (Points.of(version) == point) {

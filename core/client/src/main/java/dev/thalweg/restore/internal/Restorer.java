@@ -9,7 +9,6 @@ import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
-import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
@@ -40,6 +39,11 @@ public final class Restorer {
     public interface Log {
         /** Returns what has become of the earlier state up to a sequence number. An exception ends the restore. */
         Lineage follow(int sequenceNumber) throws Exception;
+
+        /** Returns whether such an exception says that the earlier state has been deleted. */
+        default boolean isGone(Exception failure) {
+            return false;
+        }
     }
 
     /**
@@ -214,8 +218,8 @@ public final class Restorer {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
             return;
         } catch (Exception e) {
-            if (e instanceof HistoryException gone && gone.status() == 410) {
-                fail(Failure.permanent(410, String.valueOf(gone.getMessage())));
+            if (request.log().isGone(e)) {
+                fail(Failure.permanent(410, String.valueOf(e.getMessage())));
                 return;
             }
             errors.accept(e);
