@@ -168,6 +168,15 @@ final class Counterparts {
             if (array != null) {
                 change.cells.set(i, Change.NewCell.of(array, anchor(created.anchor(), array), created.name()));
                 cells.put(created.cell(), change.cells.get(i).cell());
+            } else {
+                // Copies are inserted before the empty cells of their originals.
+                Cell anchor = created.anchor();
+                Node left = anchor == null || anchor.node != null || anchor.name == null ? null
+                        : counterpart(anchor.name.tree);
+                if (left != null && left.place instanceof Cell cell && cell.owner == created.cell().owner) {
+                    change.cells.set(i, new Change.NewCell(created.cell(), cell, created.name()));
+                    changed = true;
+                }
             }
         }
         for (Name name : change.builds) {

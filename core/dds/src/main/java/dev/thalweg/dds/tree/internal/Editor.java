@@ -196,6 +196,8 @@ public final class Editor {
                 if (place instanceof Cell cell && cell.name != null) {
                     Change.NewCell created = duplicates.beforeCopies(cell, cell.name, revision);
                     place = created == null ? cell : create(created);
+                } else if (place instanceof Slot slot && slot.owner != forest.top) {
+                    place = duplicates.current(slot.owner).slot(slot.key);
                 }
                 int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
                 Node node = inverse.node();
