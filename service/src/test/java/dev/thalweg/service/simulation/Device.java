@@ -24,6 +24,8 @@ final class Device {
 
     /** The changes that it may have of pages that have ended or that run on another device. */
     final List<Change> left = new ArrayList<>();
+    /** Whether it is a copy, or has one. */
+    boolean copied;
 
     private final Map<Scheduler.Program, Double> written = new HashMap<>();
     private final MemoryJournal disk = new MemoryJournal();
@@ -78,6 +80,8 @@ final class Device {
     /** Returns another device with the same contents. */
     Device copy(List<Tab> running) {
         Device copy = new Device();
+        copied = true;
+        copy.copied = true;
         copy.left.addAll(left);
         running.stream().filter(tab -> tab.device == this).forEach(tab -> copy.left.addAll(tab.intents.stored()));
         for (String stream : streams("")) {

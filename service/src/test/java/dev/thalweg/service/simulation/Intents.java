@@ -133,6 +133,10 @@ final class Intents {
         Link.Refusal refusal = tab.link.refusals.get(edit.reason());
         List<Change> candidates = known == null ? sendable() : List.of(known);
         edit.edits().forEach(each -> rejected.addAll(Oracle.namesIn(each.operation().toJson())));
+        if (tab.device != null && tab.device.copied) {
+            // The other store may get it accepted. It is then concurrent to the later edits of this page.
+            edit.edits().forEach(each -> oracle.detach(tab.user, each.operation().toJson()));
+        }
         // Uploads and repairs are no changes.
         boolean justified = refusal != null && (known == null && refusal.restricts()
                 || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));

@@ -84,7 +84,7 @@ final class Oracle {
         /** The last operation with which an undo or restore may have cleared its cell, also in a removed row or column. */
         int overwrittenAt;
         boolean collectable;
-        /** Whether it is a block that a user has divided, by inserting another one directly behind one of its words. */
+        /** Whether it is a block that can lack its words: a user has inserted another one among them, or it was rejected. */
         boolean divided;
         /** The card with which its owner has moved it, or null. */
         String movedWith;
@@ -260,6 +260,16 @@ final class Oracle {
                 items.get(left.name()).places.forEach(block -> items.get(block).divided = true);
             }
             left = entry;
+        }
+    }
+
+    /** Forgets the neighbours of the items of a user that an operation contains. */
+    void detach(User owner, String operation) {
+        for (Item item : items.values()) {
+            if (item.owner == owner && operation.contains('"' + item.name)) {
+                order.forget(item.name);
+                item.divided = true;
+            }
         }
     }
 

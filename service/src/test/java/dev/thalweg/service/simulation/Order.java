@@ -43,6 +43,10 @@ final class Order {
         }
     }
 
+    void forget(String name) {
+        seen.removeIf(pair -> pair.first.equals(name) || pair.second.equals(name));
+    }
+
     /*
      * Until a deferred edit is rebased, its page can show its item too far to the left. A new item must stay behind its left
      * neighbour, but the misplaced one may pass it when it goes to its place.

@@ -110,9 +110,9 @@ final class UndoSteps {
             restore.touched.addAll(oracle.touched(number - 1, number, (same, any) -> true));
             restore.complete(oracle.at(number));
             // Like any move, its undo brings back a card that another user has removed concurrently.
-            restore.before.entries.stream().filter(card -> card.isCard() && restore.after.entries.stream()
-                    .anyMatch(moved -> moved.name().equals(card.name()) && !moved.place().equals(card.place())))
-                    .forEach(card -> restore.moves.add(card.name()));
+            restore.before.changesAndMoves(restore.after).stream()
+                    .filter(name -> View.isCard(name) && restore.before.has(name) && restore.after.has(name))
+                    .forEach(restore.moves::add);
             restore.decides = true;
             Entry entry = new Entry(restore);
             entry.isRestore = true;
