@@ -155,6 +155,7 @@ final class Shrink {
         Constructors.rewrite(classes);
         MemberNames.rename(program, classes, methods);
         Declarations.rewrite(program);
+        StringPool.rewrite(program);
     }
 
     private static String exported(String script, List<String> names) {

@@ -64,6 +64,18 @@ class ShrinkTest {
     }
 
     @Test
+    void numbersStringsInTheOrderOfTheirUses() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                $rt_stringPool(["unused", "ebb", "flood"]);
+                let a_all = () => [$rt_s(2), $rt_s(1), $rt_s(2)];
+                export { a_all as all };
+                """);
+
+        assertThat(small).contains("[\"flood\",\"ebb\"]", "[$rt_s(0),$rt_s(1),$rt_s(0)]");
+    }
+
+    @Test
     void writesConstantsLast() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
