@@ -169,11 +169,8 @@ final class Counterparts {
                 change.cells.set(i, Change.NewCell.of(array, anchor(created.anchor(), array), created.name()));
                 cells.put(created.cell(), change.cells.get(i).cell());
             } else {
-                // Copies are inserted before the empty cells of their originals.
-                Cell anchor = created.anchor();
-                Node left = anchor == null || anchor.node != null || anchor.name == null ? null
-                        : counterpart(anchor.name.tree);
-                if (left != null && left.place instanceof Cell cell && cell.owner == created.cell().owner) {
+                Cell cell = copyBefore(created.anchor());
+                if (cell != null) {
                     change.cells.set(i, new Change.NewCell(created.cell(), cell, created.name()));
                     changed = true;
                 }
@@ -218,6 +215,19 @@ final class Counterparts {
                 commit.refusal = NO_COUNTERPART;
             }
         }
+    }
+
+    /* Returns the cell with the copy of a removed element, if it was inserted into the same gap, before its empty cell. */
+    private @Nullable Cell copyBefore(@Nullable Cell empty) {
+        Name name = empty == null || empty.node != null ? null : empty.name;
+        Node copy = name == null ? null : counterpart(name.tree);
+        for (Cell left = empty; name != null && copy != null && left != null
+                && (left.node == null || left.order >= name.revision.order); left = Cells.previous(left)) {
+            if (left.node == copy) {
+                return left;
+            }
+        }
+        return null;
     }
 
     private @Nullable Place place(@Nullable Place place) {
