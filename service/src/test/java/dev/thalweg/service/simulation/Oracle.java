@@ -11,6 +11,7 @@ import static dev.thalweg.service.simulation.Invariant.UNDO_IS_WHOLE;
 import dev.thalweg.dds.Handle;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -236,6 +237,13 @@ final class Oracle {
                 }
             }
         }
+        // A user also removes the cells of a line that are hidden, because the crossing line is removed.
+        items.values().stream()
+                .filter(item -> item.owner == change.tab.user && change.parts.contains(Board.MATRIX) && !item.arrived
+                        && item.places.stream()
+                                .anyMatch(place -> place.startsWith("r")
+                                        && !Collections.disjoint(List.of(place.split("/")), change.removes)))
+                .forEach(item -> item.droppedIn.add(change.tab));
         for (String name : change.adds) {
             require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
                     || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft,
@@ -364,10 +372,14 @@ final class Oracle {
             return changes.stream().anyMatch(change -> names.stream().anyMatch(name -> condition.test(change, name)));
         }
 
-        /* A concurrent change of the schema delays the part of an undo that removes the card again. */
+        /* A concurrent change of the schema delays the part of an undo that removes the card again. A restore also
+        * changes the text of a card that was removed concurrently, which no view shows. */
         private boolean isInRestoredCard(View.Entry entry) {
             return any((change, name) -> change.revertsRestore && View.isCard(name) && change.removes.contains(name),
-                    entry.owners());
+                    entry.owners())
+                    || entry.name().matches("[bw].*")
+                            && any((change, name) -> change.revertsRestore && change.touched.contains(name),
+                                    List.of(entry.name()));
         }
 
         void checkRemoval(View.Entry entry) {
@@ -417,8 +429,7 @@ final class Oracle {
             }
             // An undo writes what its step has replaced in the order of the service, or what it has overwritten itself.
             if (item.arrived && author.restore() == null && !isInRestoredCard(entry)
-                    && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name)
-                            || change.revertsRestore && name.equals(item.name) && change.touched.contains(name),
+                    && !any((change, name) -> change.adds.contains(name) || change.moves.contains(name),
                             after.lineage(entry))
                     && !any((change, place) -> change.reverts && change.writes.contains(place),
                             List.of(entry.place()))) {
