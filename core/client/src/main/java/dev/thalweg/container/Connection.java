@@ -569,9 +569,12 @@ final class Connection {
                 List<Runnable> due = List.copyOf(whenWriting);
                 whenWriting.clear();
                 due.forEach(Runnable::run);
-            } else if (idle && (container.submissions.count() > 0 || !whenWriting.isEmpty())) {
+            } else if (idle) {
+                // An edit during the catch-up has cleared this, also one that is no longer pending.
                 Connection.this.idle = true;
-                write();
+                if (container.submissions.count() > 0 || !whenWriting.isEmpty()) {
+                    write();
+                }
             }
         }
 
