@@ -26,7 +26,11 @@ interface DialogProps { label: string; wide?: boolean; onClose: () => void; chil
 export function Dialog({ label, wide, onClose, children }: DialogProps) {
     const dialog = useRef<HTMLDialogElement>(null);
     useEffect(() => dialog.current?.showModal(), []);
-    const close = () => dialog.current?.close();
+    const close = () => {
+        dialog.current?.close();
+        // The event comes a frame later, and a reload before it would open the card again.
+        onClose();
+    };
     // The editor keeps Escape from the browser.
     return <dialog ref={dialog} className={wide ? "wide" : undefined} aria-label={label} onClose={onClose}
         onKeyDown={({ key }) => key === "Escape" && close()}>

@@ -542,10 +542,10 @@ class BoardSampleIT {
         editor.getByLabel("Attach an image").setInputFiles(ROOT.resolve("docs/console.png"));
         awaitImage(editor.getByAltText("Image 1"));
         button(editor, "Close").click();
-        assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
         editor.reload();
         assertCards(editor, "Later", "Plan the next one");
+        assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
         // The commenter has the image of another user, and comments, after a reload without the server.
         guest.reload();
