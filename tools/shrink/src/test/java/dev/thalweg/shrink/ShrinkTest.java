@@ -76,6 +76,17 @@ class ShrinkTest {
     }
 
     @Test
+    void joinsOnlyConsecutiveExpressions() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = x => { x.lock(); x.open(); x.read(); while (x.more()) x.skip(); x.close(); };
+                export { a_all as all };
+                """);
+
+        assertThat(small).contains("a.lock(),a.open()", "a.skip();a.close()");
+    }
+
+    @Test
     void writesConstantsLast() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
