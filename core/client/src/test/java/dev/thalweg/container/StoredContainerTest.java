@@ -9,6 +9,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.claims.SharedClaims;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.string.SharedString;
@@ -245,6 +246,33 @@ class StoredContainerTest {
         assertThat(device.streams()).hasSize(1);
         third.link.restore();
         assertThat(atService(SharedString.TYPE).getText()).isEqualTo("first asecond");
+    }
+
+    @Test
+    void twoTabsCreateAndDeleteTheSameDirectories() {
+        MarkedEdit.get(first.container(), SharedDirectory.TYPE).createSubDirectory("old");
+        rig.service.advance(1_000);
+        List<Program> tabs = List.of(first, device.open(true));
+        for (Program tab : tabs) {
+            tab.link.cut();
+            SharedDirectory root = MarkedEdit.get(tab.container(), SharedDirectory.TYPE);
+            root.deleteSubDirectory("old");
+            root.createSubDirectory("new").set("tab" + tabs.indexOf(tab), JsonValue.of(1));
+            tab.store();
+        }
+        tabs.forEach(Program::kill);
+
+        Program third = device.open(false);
+        SharedDirectory root = MarkedEdit.get(third.container(), SharedDirectory.TYPE);
+        var created = root.getSubDirectory("new");
+        assertThat(created.keys()).containsExactlyInAnyOrder("tab0", "tab1");
+        root.driver().check();
+        third.link.restore();
+        rig.service.advance(20_000);
+        created.set("later", JsonValue.of(1));
+        assertThat(atService(SharedDirectory.TYPE).snapshot()).isEqualTo(root.snapshot());
+        assertThat(root.getSubDirectory("new").keys()).hasSize(3);
+        assertThat(root.hasSubDirectory("old")).isFalse();
     }
 
     @Test

@@ -133,14 +133,18 @@ final class DirectoryKernel
             case Delete delete -> node.values.local(delete);
             case Clear clear -> node.values.local(clear);
             case CreateSubDirectory create -> {
-                DirectoryNode made = made(node, create.name());
+                DirectoryNode existing = node.latest(create.name());
+                DirectoryNode made = existing == null ? made(node, create.name()) : existing;
                 node.add(create.name(), new DirectoryNode.Creation(made));
-                yield List.of(new SubDirectoryCreated(made.handle(), true));
+                yield existing == null ? List.of(new SubDirectoryCreated(made.handle(), true)) : revive(made);
             }
             case DeleteSubDirectory delete -> {
                 DirectoryNode child = node.visible(delete.name());
-                yield child == null ? List.of()
-                        : deleted(child, true, () -> node.add(delete.name(), new DirectoryNode.Deletion()));
+                Runnable deletion = () -> node.add(delete.name(), new DirectoryNode.Deletion());
+                if (child == null) {
+                    deletion.run();
+                }
+                yield child == null ? List.of() : deleted(child, true, deletion);
             }
         };
     }

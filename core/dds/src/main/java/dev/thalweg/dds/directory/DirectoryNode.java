@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * of subdirectories.
  */
 /*
- * Pending creations and deletions of a name alternate, because an operation without effect is not submitted. The last
- * one determines what readers see. A creation has a node from the beginning, so that the directory can be edited before
- * the creation is sequenced.
+ * Pending creations and deletions of a name alternate, because an operation without effect is not submitted. Only
+ * one from a store can repeat what another client has done. The last one determines what readers see. A creation has
+ * a node from the beginning, so that the directory can be edited before the creation is sequenced.
  *
  * If the first pending change of a name is a creation and there is a sequenced directory with that name, both refer to
  * the same node: clients that create a directory concurrently share it. A sequenced node is therefore either that of
@@ -272,9 +272,10 @@ final class DirectoryNode implements KeyedValues.Wording<DirectoryEvent> {
             }
             Change before = null;
             for (Change change : pending) {
-                if (before != null && before instanceof Creation == change instanceof Creation) {
+                if (before instanceof Creation first && change instanceof Creation second
+                        && first.node != second.node) {
                     throw new IllegalStateException(
-                            "two equal pending changes in sequence for " + child + " in " + path);
+                            "consecutive creations of " + child + " in " + path + " have different nodes");
                 }
                 before = change;
             }
