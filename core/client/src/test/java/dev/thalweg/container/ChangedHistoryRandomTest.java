@@ -54,6 +54,7 @@ class ChangedHistoryRandomTest {
         }
 
         void go() {
+            rig.beforeRestore = () -> rig.operations().forEach(operation -> onceStored.append(operation.contents()));
             devices.add(new Device(rig.create()));
             for (Client client : List.of(ContainerServices.WRITER, ContainerServices.WRITER,
                     ContainerServices.READER)) {
@@ -99,21 +100,14 @@ class ChangedHistoryRandomTest {
                 case 18 -> Container.summarize(rig.services(rig.service.link(), ContainerServices.WRITER),
                         rig.documentId, new RecordedOutcome<>());
                 case 19, 20 -> backups.add(rig.backup());
-                case 21 -> replaceHistory(
-                        () -> rig.restore(backups.get(Math.max(0, backups.size() - 1 - chance.below(3)))));
+                case 21 -> rig.restore(backups.get(Math.max(0, backups.size() - 1 - chance.below(3))));
                 case 22 -> {
                     if (chance.below(3) == 0) {
-                        replaceHistory(rig::recreate);
+                        rig.recreate();
                     }
                 }
                 default -> peer.link.duplicate();
             }
-        }
-
-        private void replaceHistory(Runnable change) {
-            rig.service.advance(1);
-            rig.operations().forEach(operation -> onceStored.append(operation.contents()));
-            change.run();
         }
 
         private void compareSynchronized() {

@@ -47,6 +47,7 @@ final class Rig {
     final LoopbackIds ids = new LoopbackIds(7);
     final LoopbackService service;
     ContainerOptions options = ContainerOptions.DEFAULT;
+    Runnable beforeRestore = () -> {};
     ChannelTypes types = ChannelTypes.of(SharedMap.TYPE, SharedCounter.TYPE);
     String documentId = "";
     /** Stands between each client and the service. */
@@ -154,6 +155,7 @@ final class Rig {
     /** Restores the document. This takes time, so that later messages have other timestamps than the lost ones. */
     void restore(LoopbackBackup backup) {
         service.advance(1);
+        beforeRestore.run();
         backup.restore(service, documentId);
     }
 
