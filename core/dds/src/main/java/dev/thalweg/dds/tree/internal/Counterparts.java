@@ -1,6 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ final class Counterparts {
 
     /** Returns whether a pending commit has changed. */
     boolean apply() {
+        noteMoved();
         forgetReplaced();
         Set<Node> edited = new HashSet<>();
         for (Commit commit : timeline.pending) {
@@ -59,7 +61,7 @@ final class Counterparts {
                 }
                 // Without an identifier, only the restore tells that an element is back, and not which one it is.
                 boolean unnamed = repeated && step.kind == Step.PLACE && duplicates.identity(node).isEmpty();
-                if (containsDuplicate(node) || unnamed && !edited.contains(node)) {
+                if (isBack(node, step.target) || unnamed && !edited.contains(node)) {
                     dropped.add(node);
                 } else {
                     restores.doubled |= unnamed;
@@ -77,6 +79,23 @@ final class Counterparts {
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         keepOrder();
         return changed;
+    }
+
+    /* A move brings back a removed node, which then stands for its removed copies. */
+    private void noteMoved() {
+        for (Commit commit : timeline.pending) {
+            for (Step step : commit.steps()) {
+                if (commit.undoes == 0 && bringsBack(step) instanceof Node node
+                        && !duplicates.identity(node).isEmpty()) {
+                    present.putIfAbsent(duplicates.identity(node), node);
+                }
+            }
+        }
+    }
+
+    private @Nullable Node bringsBack(Step step) {
+        Node node = step.node;
+        return step.kind == Step.PLACE && node != null && node.exists() && !forest.inDocument(node) ? node : null;
     }
 
     /* A node has no counterpart if the undo of a restore removes its copy before another undo brings it back. */
@@ -155,10 +174,32 @@ final class Counterparts {
         return cells.containsKey(place) ? cells.get(place) : place;
     }
 
-    private boolean containsDuplicate(Node top) {
-        boolean[] found = {false};
-        duplicates.visit(top, (id, node) -> found[0] |= present.containsKey(id));
+    /* A node without an identifier is recognized by those that it contains. */
+    private boolean isBack(Node top, Place target) {
+        String identity = duplicates.identity(top);
+        boolean[] found = {present.getOrDefault(identity, top) != top};
+        if (identity.isEmpty()) {
+            duplicates.visit(top, (id, node) -> found[0] |= present.getOrDefault(id, node) != node);
+        } else if (target.owner.exists() && !forest.inDocument(target.owner)) {
+            // The copy has been removed with the place, and would return with it.
+            duplicates.visit(target.owner, (id, node) -> found[0] |= node != top && id.equals(identity));
+        }
         return found[0];
+    }
+
+    /* Returns the elements that are back already, and so stay out of the subtrees that a change brings back. */
+    private List<Node> leftOut(Change change) {
+        List<Node> found = new ArrayList<>();
+        for (Step step : change.steps) {
+            if (bringsBack(step) instanceof Node top && counterpart(top) == null && !dropped.contains(top)) {
+                duplicates.visit(top, (id, node) -> {
+                    if (present.getOrDefault(id, node) != node && node.place instanceof Cell) {
+                        found.add(node);
+                    }
+                });
+            }
+        }
+        return found;
     }
 
     private void adapt(Commit commit, Change change) {
@@ -185,8 +226,10 @@ final class Counterparts {
         change.required = List.of();
         required.forEach(node -> change.require(Objects.requireNonNullElse(counterpart(node), node)));
         changed |= !required.equals(change.required);
-        changed |= change.steps.removeIf(step -> commit.undoesSequenced()
-                && (dropped.contains(step.node) || step.kind == Step.DETACH && kept.contains(step.node)));
+        List<Node> leftOut = leftOut(change);
+        changed |= change.steps
+                .removeIf(step -> step.kind == Step.DETACH && leftOut.contains(step.node) || commit.undoesSequenced()
+                        && (dropped.contains(step.node) || step.kind == Step.DETACH && kept.contains(step.node)));
         for (int i = 0; i < change.steps.size(); i++) {
             Step step = change.steps.get(i);
             Node node = step.kind == Step.SET && step.node != null && step.node.value() != null ? null
@@ -214,6 +257,10 @@ final class Counterparts {
             if (subject != null && dropped.contains(subject.climb(null, false))) {
                 commit.refusal = NO_COUNTERPART;
             }
+        }
+        for (Node node : leftOut) {
+            change.steps.add(new Step(Step.DETACH, node, null, commit.revision.fresh()));
+            changed = true;
         }
     }
 
@@ -266,7 +313,7 @@ final class Counterparts {
             found = other.element(node.index());
             found = Contents.toTypedJson(node).equals(Contents.toTypedJson(found)) ? found : null;
         }
-        nodes.put(node, found != null && found.type().equals(node.type()) ? found : null);
+        nodes.put(node, found != null && found != node && found.type().equals(node.type()) ? found : null);
         return nodes.get(node);
     }
 }

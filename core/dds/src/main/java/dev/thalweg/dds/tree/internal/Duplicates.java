@@ -73,15 +73,18 @@ final class Duplicates {
         }
     }
 
-    /** Returns those of some nodes in the document that contain an identifier which it also has elsewhere. */
+    /**
+     * Returns the nodes in some subtrees of the document whose identifier it also has elsewhere. The top of a subtree stands
+     * for them if it has no identifier, because it may have a copy, too.
+     */
     Set<Node> among(List<Node> returned) {
         Map<String, Node> tops = new HashMap<>();
         for (Node top : arrived.isEmpty() ? List.<Node>of() : returned) {
             if (forest.inDocument(top)) {
-                visit(top, (id, node) -> tops.put(id, top));
+                visit(top, (id, node) -> tops.put(id, identity(top).isEmpty() ? top : node));
             }
         }
-        Set<Node> doubled = new HashSet<>();
+        Set<Node> doubled = new LinkedHashSet<>();
         List<Node> others = new ArrayList<>(tops.isEmpty() ? Set.of() : arrived);
         if (!Collections.disjoint(arrived, returned)) {
             others.addAll(revived);
@@ -90,12 +93,25 @@ final class Duplicates {
         for (Node other : others) {
             visit(other, (id, node) -> {
                 Node top = tops.get(id);
-                if (top != null && !top.contains(node) && forest.inDocument(node)) {
+                if (top != null && !top.contains(node) && forest.inDocument(node)
+                        && (returned.contains(top) || !isReturning(top) && !isReturning(node))) {
                     doubled.add(top);
                 }
             });
         }
         return doubled;
+    }
+
+    /* Such a node yields to its copy when the pending commits get their counterparts. */
+    private boolean isReturning(Node node) {
+        for (Commit commit : due ? timeline.pending : List.<Commit>of()) {
+            for (Step step : commit.steps()) {
+                if (step.node == node && step.target != null) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns the nodes with identifiers that other clients have put into the document, by their identities. */

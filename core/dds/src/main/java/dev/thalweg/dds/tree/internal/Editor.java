@@ -205,13 +205,20 @@ public final class Editor {
                         revision.fresh()));
             }
             // The old place of a node may have been moved into the node since. The node stays where it is then.
+            // So does one that has a copy, also if its place is removed.
             List<Inverse> possible = new ArrayList<>();
             Set<Node> doubled = duplicates.among(returning);
             for (Inverse inverse : steps) {
                 Node parent = inverse.node() == null ? null : inverse.node().above();
                 if (parent == null || inverse.node() == null
-                        || !inverse.node().contains(parent) && !doubled.contains(inverse.node())) {
+                        || !inverse.node().contains(parent) && !doubled.contains(inverse.node())
+                                && (inverse.place() == null || duplicates.current(inverse.node()) == inverse.node())) {
                     possible.add(inverse);
+                }
+            }
+            for (Node node : doubled) {
+                if (node.place instanceof Cell) {
+                    apply(new Step(Step.DETACH, node, null, revision.fresh()));
                 }
             }
             again = possible.size() < steps.size();
