@@ -199,7 +199,8 @@ final class Returns {
         container.submissions.forEach(pending::add);
         List<PendingOp> placed = deletions.select(pending, true);
         task.run();
-        returnUnplaced(placed, state);
+        // The replay of a later message can rearrange the edits as well.
+        returnUnplaced(placed, state.atLastEdit());
     }
 
     /** Returns those of some pending edits that have no place, with a state that shows them. */
