@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
@@ -63,6 +64,8 @@ final class Replacing implements PendingOp.Owner {
     private @Nullable Container next;
     private @Nullable Subscription events;
     private @Nullable Subscription forwarding;
+    /* The local ids of the pending blobs whose upload has begun. */
+    private final Set<String> uploaded = new HashSet<>();
     private boolean sending;
     private boolean restored;
     private boolean recreated;
@@ -153,6 +156,9 @@ final class Replacing implements PendingOp.Owner {
             later(previous.services.options().maximumBackoffMillis());
         } else if (container.connectionState() == ConnectionState.CONNECTED) {
             sending = true;
+            if (uploadsBlob(container)) {
+                return;
+            }
             if (!container.dirty()) {
                 previous.flush();
                 if (!rebased) {
@@ -169,6 +175,34 @@ final class Replacing implements PendingOp.Owner {
                 container.dispose();
             }
         }
+    }
+
+    /* A blob must precede its handle, because the program can end before its store has the bytes. */
+    private boolean uploadsBlob(Container container) {
+        for (Map.Entry<String, byte[]> blob : previous.parts.blobs.waiting.entrySet()) {
+            if (!recreated && container.writable() && uploaded.add(blob.getKey())) {
+                container.parts.blobs.cache = previous.parts.blobs.cache;
+                container.parts.blobs.upload(container.service(), blob.getValue(), blob.getKey(), new Outcome<>() {
+                    @Override
+                    public void succeeded(Handle handle) {
+                        resume(container);
+                    }
+
+                    /* The store tries again after the replacement. */
+                    @Override
+                    public void failed(Failure failure) {
+                        resume(container);
+                    }
+                });
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void resume(Container container) {
+        sending = false;
+        container.inbound.afterMessage(this::advance);
     }
 
     /* Adapts the pending edits to the last state of the previous container. */
