@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { mock, test } from "node:test";
-import { joinBackward, lift, setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
+import { joinBackward, lift, selectAll, setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/commands";
 import { liftListItem, sinkListItem, splitListItem, wrapInList } from "@tiptap/pm/schema-list";
 import { Plugin } from "@tiptap/pm/state";
 import { addColumnAfter, addColumnBefore, addRowAfter, deleteColumn, deleteRow, moveTableRow, toggleHeaderRow } from "@tiptap/pm/tables";
@@ -298,6 +298,7 @@ test("the caret stays behind offline typing that returns into a range whose dele
 test("a resting caret returns with the text that another user has deleted and brought back", async (t) => {
     const cases = [
         [doc(p("north pier closed")), "pi|er", (ada) => ada.at("|north pier closed|").type(""), doc(p("north pi3er closed"))],
+        [doc(p("north pier closed")), "|pier|", (ada) => ada.at("|north pier closed|").type(""), doc(p("north 3pier closed"))],
         [doc(sales), "3|0", run("|south", deleteRow), doc(table(["north", "10", "20"], ["south", "330", "40"]))],
     ];
     for (const [start, caret, remove, expected] of cases) {
@@ -323,6 +324,29 @@ test("a caret stays where its user has typed since its text was deleted", async 
     ada.run(current.undo);
     await settle();
     assertDocument(bob.type("2").doc, doc(p("north 12pier closed")));
+});
+
+test("a caret stays where its user has clicked or navigated since its text was deleted", async (t) => {
+    for (const event of [new Event("pointerdown"), Object.assign(new Event("keydown"), { key: "End" })]) {
+        const [ada, bob, settle] = await twoEditors(t, kinds.SharedString, doc(p("north"), p("pier")));
+        bob.at("pi|er");
+        await settle();
+        ada.select(6, 12).type("");
+        await settle();
+        bob.dom.dispatchEvent(event);
+        await settle();
+        ada.run(current.undo);
+        await settle();
+        assertDocument(bob.type("1").doc, doc(p("north1"), p("pier")));
+    }
+});
+
+test("selecting all of an empty text does not select what arrives later", async (t) => {
+    const [ada, bob, settle] = await twoEditors(t, kinds.SharedString, doc(p()));
+    bob.run(selectAll);
+    ada.type("pier");
+    await settle();
+    assertDocument(bob.type("1").doc, doc(p("1pier")));
 });
 
 test("the undo of the document does not revert that of an editor", async (t) => {

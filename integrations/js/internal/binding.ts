@@ -15,6 +15,7 @@ const UNDO_PAUSE_MILLIS = 500;
 const MAX_HOLD_MILLIS = 5000;
 /* Editors read the composed text from the page shortly after the event. */
 const COMPOSITION_END_MILLIS = 50;
+const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
 export type Text = CollaborativeText | { collaborative(): CollaborativeText };
@@ -156,7 +157,7 @@ export class Binding {
                 this.#changed(this.#checked(edits));
             }
             if (local && origin !== undefined) {
-                this.#caret?.edited(edits);
+                this.#caret?.confirmed(edits);
             } else {
                 this.#caret?.changed(edits);
             }
@@ -192,6 +193,8 @@ export class Binding {
         this.#listen("compositionend", () => this.#compose(false));
         this.#listen("focusout", () => this.#compose(false));
         this.#listen("focusout", () => this.#caret?.forget());
+        this.#listen("pointerdown", () => this.#caret?.confirmed());
+        this.#listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
         this.#listen("focusin", () => this.selectionChanged());
     }
 
@@ -251,7 +254,7 @@ export class Binding {
         return this.#delayed.length > 0;
     }
 
-    #listen(event: string, listener: () => void): void {
+    #listen(event: string, listener: (event: Event) => void): void {
         this.editor.dom.addEventListener(event, listener, true);
         this.#ends.push(() => this.editor.dom.removeEventListener(event, listener, true));
     }

@@ -13,7 +13,7 @@ function insertsAt(edits: readonly Edit[], position: number): boolean {
     });
 }
 
-/** Follows the character behind the caret of an editor with the focus. */
+/** Follows the character behind the caret, or the first selected one, in an editor with the focus. */
 export class Caret {
     #cursor: JsonValue | undefined;
     /* Whether the character may be deleted. */
@@ -42,17 +42,18 @@ export class Caret {
     }
 
     #attach(): void {
-        const { anchor, head } = this.selection() ?? {};
-        if (head === undefined || anchor !== head) {
+        const selection = this.selection();
+        const start = selection && Math.min(selection.anchor, selection.head);
+        if (start === undefined) {
             this.forget();
-        } else if (this.#position() !== head) {
-            this.#cursor = cursorAt(this.text, head, "after");
+        } else if (this.#position() !== start) {
+            this.#cursor = cursorAt(this.text, start, "after");
             this.#doubtful = false;
         }
     }
 
-    /** Called for an edit of the user, who then continues there. */
-    edited(edits: readonly Edit[]): void {
+    /** Called when the user edits, clicks or navigates, and so continues there even if the caret has not moved. */
+    confirmed(edits: readonly Edit[] = []): void {
         if ((this.#doubtful || deletes(edits)) && this.#cursor !== undefined) {
             this.forget();
             this.moved();
@@ -71,7 +72,8 @@ export class Caret {
         if (position !== undefined && insertsAt(edits, position)) {
             queueMicrotask(() => {
                 const latest = this.#position();
-                if (latest !== undefined && latest !== this.selection()?.head) {
+                const { anchor, head } = this.selection() ?? {};
+                if (latest !== undefined && latest !== head && anchor === head) {
                     this.select(latest);
                 }
             });

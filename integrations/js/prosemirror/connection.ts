@@ -1,7 +1,7 @@
 // Keeps one editor view and one text equal.
 
 import type { Node } from "prosemirror-model";
-import { EditorState, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
+import { AllSelection, EditorState, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
 import { Transform, type Step } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { Binding, type BindingOptions } from "../internal/binding.js";
@@ -224,6 +224,9 @@ export class Connection {
             if (newAnchor !== tr.mapping.map(anchor) || newHead !== tr.mapping.map(head)) {
                 tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
             }
+        } else if (selection instanceof AllSelection && Selection.atStart(tr.before).empty && Selection.atStart(tr.before).eq(Selection.atEnd(tr.before))) {
+            // It has looked like a caret, and the next key would replace what has arrived.
+            tr.setSelection(Selection.atStart(tr.doc));
         }
         this.#dispatch(tr);
     }
