@@ -23,7 +23,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** The edits that a user makes in one turn. Each method returns whether the document had a place for its edit. */
 final class Edits {
@@ -405,22 +404,26 @@ final class Edits {
 
     /* The first row and the first column have the names of the others. Returns null if there are no others. */
     private Integer anyRow() {
-        return any(IntStream.range(1, matrix().rowCount()).boxed().toList(), row -> cell(row, 0));
+        return any(View.lines(matrix(), true), row -> cell(row, 0));
     }
 
     private Integer anyMatrixColumn() {
-        return any(IntStream.range(1, matrix().colCount()).boxed().toList(), column -> cell(0, column));
+        return any(View.lines(matrix(), false), column -> cell(0, column));
     }
 
     private String cell(int row, int column) {
         return View.text(matrix().getCell(row, column));
     }
 
+    private int linesBefore(int position, boolean rows) {
+        return (int) View.lines(matrix(), rows).stream().filter(line -> line < position).count();
+    }
+
     boolean addRow() {
         int row = 1 + random.nextInt(matrix().rowCount());
         container.runTransaction(() -> {
             matrix().insertRows(row, 1);
-            matrix().setCell(row, 0, JsonValue.of(insert('r', View.ROWS, row - 1)));
+            matrix().setCell(row, 0, JsonValue.of(insert('r', View.ROWS, linesBefore(row, true))));
         });
         return true;
     }
@@ -432,7 +435,7 @@ final class Edits {
 
     private void insertMatrixColumn(int column) {
         matrix().insertCols(column, 1);
-        matrix().setCell(0, column, JsonValue.of(insert('m', View.COLUMNS, column - 1)));
+        matrix().setCell(0, column, JsonValue.of(insert('m', View.COLUMNS, linesBefore(column, false))));
     }
 
     boolean removeRow() {

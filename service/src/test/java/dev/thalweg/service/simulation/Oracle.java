@@ -118,6 +118,8 @@ final class Oracle {
     private final TreeMap<Integer, View> points = new TreeMap<>();
     /* By key, the undo that has overwritten a value which its user had not seen. */
     private final Map<String, Change> overwritten = new HashMap<>();
+    /* The removed rows and columns whose insertion was undone. That clears their names, also if the removal is undone. */
+    private final Set<String> clearedLines = new HashSet<>();
     private int increments;
     private Violation violation;
 
@@ -292,6 +294,8 @@ final class Oracle {
         Set<String> intended = new HashSet<>();
         for (Change change : changes) {
             intended.addAll(change.touched);
+            change.removes.stream().filter(name -> change.reverts && name.matches("[rm]\\d+") && !before.has(name))
+                    .forEach(clearedLines::add);
             change.removes.stream().map(items::get).filter(item -> item != null && change.reverts)
                     .filter(item -> change.writes.containsAll(item.places))
                     .forEach(item -> item.overwrittenAt = number);
@@ -314,6 +318,7 @@ final class Oracle {
         touched.addAll(intended);
         operations.put(number, new Operation(author, touched));
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
+        require(after.unnamedLines <= clearedLines.size(), NOTHING_VANISHES, () -> "a line has lost its first cell");
         after.texts.forEach((card, text) -> items.get(card).text = text);
         if (before.entries.equals(after.entries)) {
             return null;
@@ -519,7 +524,10 @@ final class Oracle {
             // A word stays in its card if its block is removed concurrently.
             Item block = items.get(item.places.iterator().next());
             Supplier<String> message = () -> entry + " belongs in " + item.places;
-            if (!entry.place().equals(View.BETWEEN) || !block.places.contains(entry.parent())) {
+            // Its block may have been inserted among the words of another one.
+            boolean around = entry.place().equals(View.BETWEEN) || entry.place().startsWith("b") && block != null
+                    && !latest().has(block.name) && items.get(entry.place()) instanceof Item outer && outer.divided;
+            if (!around || !block.places.contains(entry.parent())) {
                 report(new Violation(NOTHING_STRAYS, message.get()));
             } else if (latest().has(block.name) && order.swapped.add(entry.name()) && !block.divided) {
                 excuse(Excuse.REPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
@@ -552,6 +560,9 @@ final class Oracle {
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
             view.entries.forEach(entry -> shown.addAll(List.of(entry.name(), entry.place())));
         }
+        // A later restore has also written to the rows and cards that were removed concurrently.
+        operations.subMap(from, false, to, true).values().stream().map(operation -> operation.author.restore())
+                .filter(Objects::nonNull).forEach(restore -> shown.addAll(at(restore.point).names()));
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);

@@ -147,7 +147,7 @@ final class UndoSteps {
             return;
         }
         // If several steps explain it, each may be on either stack now.
-        from.subList(from.indexOf(matches.getLast()) + (matches.size() > 1 ? 1 : 0), from.size()).clear();
+        from.subList(from.lastIndexOf(matches.getLast()) + (matches.size() > 1 ? 1 : 0), from.size()).clear();
         for (Entry entry : matches) {
             entry.uncertain |= matches.size() > 1;
             entry.changes.add(change);
@@ -192,7 +192,9 @@ final class UndoSteps {
             return null;
         }
         if (!Objects.equals(shown, entry.target(!redo).valueAt(place))) {
-            return item.sender != tab && item.arrivedAt > entry.edit.seen ? shown : null;
+            // The undo may have brought back this very value.
+            return item.sender != tab && item.arrivedAt > entry.edit.seen
+                    && !shown.equals(entry.changes.getLast().after.valueAt(place)) ? shown : null;
         }
         Oracle.Item hidden = oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));
         return redo || item.sender != tab || hidden == null || hidden.sender == tab || entry.changes.size() > 1

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The items that a user can read in a document, in their order and with their places. */
 final class View {
@@ -84,6 +85,8 @@ final class View {
     /** The keys that hold null. */
     final List<String> omitted = new ArrayList<>();
     final Map<String, Handle> texts = new HashMap<>();
+    /** The number of rows and columns whose name is cleared. They and their cells are no items. */
+    int unnamedLines;
     private final Map<String, Entry> byName = new LinkedHashMap<>();
 
     View(Container container) {
@@ -186,15 +189,23 @@ final class View {
         }
     }
 
-    /* The first cell of a row or column has its name. */
+    /** Returns the positions of the rows or columns that have a name, which is in their first cell. */
+    static List<Integer> lines(SharedMatrix matrix, boolean rows) {
+        return IntStream.range(1, rows ? matrix.rowCount() : matrix.colCount())
+                .filter(line -> matrix.getCell(rows ? line : 0, rows ? 0 : line) != null).boxed().toList();
+    }
+
     private void readMatrix(SharedMatrix matrix) {
-        for (int column = 1; column < matrix.colCount(); column++) {
+        List<Integer> rows = lines(matrix, true);
+        List<Integer> columns = lines(matrix, false);
+        unnamedLines = Math.max(0, matrix.rowCount() + matrix.colCount() - 2 - rows.size() - columns.size());
+        for (int column : columns) {
             add(text(matrix.getCell(0, column)), Board.MATRIX, COLUMNS, null);
         }
-        for (int row = 1; row < matrix.rowCount(); row++) {
+        for (int row : rows) {
             String name = text(matrix.getCell(row, 0));
             add(name, Board.MATRIX, ROWS, null);
-            for (int column = 1; column < matrix.colCount(); column++) {
+            for (int column : columns) {
                 if (matrix.getCell(row, column) != null) {
                     add(text(matrix.getCell(row, column)), Board.MATRIX, name + "/" + text(matrix.getCell(0, column)),
                             name);
