@@ -1,5 +1,7 @@
 package dev.thalweg.service.simulation;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +17,11 @@ final class Order {
     /** The items that an undo or a restore has brought back. They belong behind what others have inserted in their place. */
     final Set<String> returned = new HashSet<>();
     private final Set<Pair> seen = new HashSet<>();
+    /*
+     * For a new item and another one, the same pair with the new item's left neighbour, if those two were inserted
+     * concurrently and have no order yet. The new item may change sides together with its neighbour.
+     */
+    private final Map<Pair, Pair> undecided = new HashMap<>();
 
     /**
      * Notes the order of some items and their neighbours.
@@ -32,7 +39,19 @@ final class Order {
                 View.Entry other = view.entries.get(j);
                 if (i != j && other.list().equals(entry.list()) && !view.doubled.contains(other.name())) {
                     Pair pair = i < j ? new Pair(entry.name(), other.name()) : new Pair(other.name(), entry.name());
-                    boolean reversed = seen.contains(new Pair(pair.second, pair.first));
+                    Pair opposite = new Pair(pair.second, pair.first);
+                    if (report == null && i > 0 && j != i - 1 && view.entries.get(i - 1).list().equals(entry.list())) {
+                        String left = view.entries.get(i - 1).name();
+                        Pair decisive = i < j ? new Pair(left, other.name()) : new Pair(other.name(), left);
+                        if (!seen.contains(decisive) || undecided.containsKey(decisive)) {
+                            undecided.put(pair, decisive);
+                        }
+                    } else if (report != null && undecided.remove(opposite) instanceof Pair decisive
+                            && seen.contains(new Pair(decisive.second, decisive.first))) {
+                        seen.remove(opposite);
+                        swapped.add(decisive.first.equals(opposite.first) ? decisive.first : decisive.second);
+                    }
+                    boolean reversed = seen.contains(opposite);
                     if (report == null && (reversed || isContradicted(view, i, j)) || !seen.add(pair) || !reversed) {
                         continue;
                     }
