@@ -54,7 +54,12 @@ public abstract class SequenceWithdrawal<O extends ChannelOperation, E extends C
             }
         } else if (reverted != null && reverted.pending() && !runs.isEmpty()
                 && stamp.edit instanceof SequenceEdit.Annotate annotate) {
-            JsonObject before = Sequence.withPending(runs.get(0), reverted.order);
+            Run annotated = runs.get(0);
+            // A later copy has had the reverted values from its beginning.
+            while (annotated.insertion.order > reverted.order && annotated.insertion.original != null) {
+                annotated = annotated.insertion.original;
+            }
+            JsonObject before = Sequence.withPending(annotated, reverted.order);
             JsonObject.Builder values = JsonObject.builder();
             for (int i = 0; i < annotate.values().size(); i++) {
                 JsonValue value = before.get(annotate.values().name(i));
