@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -86,6 +87,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     /** Does the same with the local id that the blob had before it was removed, or with a new one for null. */
     void upload(DocumentService service, byte[] bytes, @Nullable String name, Outcome<Handle> outcome) {
+        String clientId = submissions.container.clientId();
         service.createBlob(bytes, Outcome.then(outcome, storageId -> {
             Failure ended = closed;
             if (ended != null) {
@@ -94,7 +96,13 @@ final class AttachmentBlobs implements PendingOp.Owner {
             }
             keep(storageId, bytes);
             String localId = name == null ? ids.uuid() : name;
-            uploads.put(localId, outcome);
+            uploads.put(localId,
+                    name == null && !stored.contains(storageId) ? outcome : Outcome.then(outcome, handle -> {
+                        if (!Objects.equals(clientId, submissions.container.clientId())) {
+                            uploadAgain(bytes);
+                        }
+                        outcome.succeeded(handle);
+                    }));
             uploadTimes.put(localId, submissions.container.services.timers().now());
             // Fluid's clients send this operation in a message of its own.
             submissions.flush();
@@ -102,6 +110,11 @@ final class AttachmentBlobs implements PendingOp.Owner {
             submissions.flush();
             failIfReadOnly();
         }));
+    }
+
+    /* An erasure, which ends the connection, deletes an upload if an unused blob has the same bytes. */
+    private void uploadAgain(byte[] bytes) {
+        submissions.container.service().createBlob(bytes, Outcome.ignored());
     }
 
     /** See {@link Container#readBlob}. */
@@ -284,8 +297,11 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     private void add(String localId, String storageId) {
-        keep(storageId, waiting.remove(localId));
-        stored.add(storageId);
+        byte[] bytes = waiting.remove(localId);
+        keep(storageId, bytes);
+        if (!stored.add(storageId) && bytes != null && submissions.container.connection.sends()) {
+            uploadAgain(bytes);
+        }
         if (!localId.equals(storageId)) {
             redirects.put(localId, storageId);
         }
