@@ -151,16 +151,21 @@ final class StoreSlot {
      * @param outcome fails with {@link Journal#STALE} if another client has written or deleted the stream
      */
     void write(StoredCopy source, Outcome<Boolean> outcome) {
+        resolveDoubt(outcome, () -> append(source, outcome));
+    }
+
+    /** Runs a task when it is known whether a failed write has taken effect. The outcome only receives a failure. */
+    void resolveDoubt(Outcome<Boolean> outcome, Runnable then) {
         Consumer<List<JournalEntry>> failed = inDoubt;
-        if (failed != null) {
-            DocumentLog.readRecords(store.journal, stream, version, new ArrayList<>(), Outcome.then(outcome, found -> {
-                inDoubt = null;
-                failed.accept(found);
-                write(source, outcome);
-            }));
+        if (failed == null) {
+            then.run();
             return;
         }
-        append(source, outcome);
+        DocumentLog.readRecords(store.journal, stream, version, new ArrayList<>(), Outcome.then(outcome, found -> {
+            inDoubt = null;
+            failed.accept(found);
+            then.run();
+        }));
     }
 
     /**

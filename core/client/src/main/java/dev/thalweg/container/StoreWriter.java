@@ -214,15 +214,15 @@ final class StoreWriter {
             outcome.failed(unusable);
             return;
         }
-        // After a crash between the two writes, work is returned twice instead of never.
-        returned.write(Outcome.then(outcome, kept -> {
+        // After a crash between the two writes, work is returned twice instead of never. No message may come between them.
+        slot.resolveDoubt(outcome, () -> returned.write(Outcome.then(outcome, kept -> {
             describe();
             if (copy.base == null) {
                 outcome.failed(Failure.temporary(0, "there is no summary that this program can continue from"));
             } else {
                 slot.write(copy, outcome);
             }
-        }));
+        })));
     }
 
     private void describe() {
