@@ -33,6 +33,7 @@ interface Action {
 interface Upload {
     readonly file: Blob;
     readonly attrs: Attrs;
+    readonly marks?: Node["marks"];
     readonly action: Action;
 }
 
@@ -149,6 +150,8 @@ export function attachedImages(options: ImageOptions): Plugin {
     named.set(container, known);
     /* The files of the HTML that is being pasted, by the address that stands for each until the end of the transaction. */
     const pasted = new Map<string, Blob>();
+    /* The connection on which each attachment was last copied. */
+    const copied = new Map<string, Container["clientId"]>();
     const started = new WeakSet<Upload>();
     const undone = new WeakSet<Action>();
     let queue = Promise.resolve();
@@ -183,7 +186,7 @@ export function attachedImages(options: ImageOptions): Plugin {
             const src = await upload(ended.file);
             const { view, position } = placeOf(ended);
             const { tr, schema } = view.state;
-            const behind = insert(tr, imageNode(schema).create({ ...ended.attrs, src }), position);
+            const behind = insert(tr, imageNode(schema).create({ ...ended.attrs, src }, null, ended.marks), position);
             view.dispatch(tr.setMeta(key, { ended, behind }));
             queueMicrotask(() => endUndoStep(view.state));
             if (!tr.docChanged || key.getState(view.state)?.some((each) => each.upload === ended)) {
@@ -220,7 +223,10 @@ export function attachedImages(options: ImageOptions): Plugin {
     function replaceSource(image: Element): void {
         const source = image.getAttribute("src") ?? "";
         const path = image.getAttribute(PATH) ?? source;
-        if (isAttachment(path) && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
+        // An erasure deletes an image that was cut, and the client only sees its connection end.
+        const doubtful = path !== source && source.length * 0.75 <= maxBytes
+            && container.connectionState === "connected" && copied.get(path) !== container.clientId;
+        if (isAttachment(path) && !doubtful && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
             image.setAttribute("src", path);
         } else if (isAttachment(source) || /^data:/i.test(source)) {
             const file = fromDataUrl(source);
@@ -244,6 +250,7 @@ export function attachedImages(options: ImageOptions): Plugin {
             const path = image.getAttribute("src") ?? "";
             const bytes = current!.display.bytes(path);
             if (bytes) {
+                copied.set(path, container.clientId);
                 image.setAttribute(PATH, path);
                 image.setAttribute("src", toDataUrl(bytes) ?? path);
             }
@@ -277,11 +284,11 @@ export function attachedImages(options: ImageOptions): Plugin {
             }
             const { tr } = state;
             const action = { edited: false };
-            state.doc.descendants(({ attrs, nodeSize }, position) => {
+            state.doc.descendants(({ attrs, marks, nodeSize }, position) => {
                 const file = pasted.get(attrs["src"] as string);
                 if (file) {
                     const at = tr.mapping.map(position);
-                    add(tr.delete(at, at + nodeSize), { file, attrs, action }, at);
+                    add(tr.delete(at, at + nodeSize), { file, attrs, marks, action }, at);
                 }
             });
             action.edited = !tr.doc.eq(previous.doc);

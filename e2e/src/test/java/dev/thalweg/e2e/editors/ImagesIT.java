@@ -135,6 +135,27 @@ class ImagesIT {
     }
 
     @Test
+    void aCutImageIsPastedAfterAnErasure() throws IOException {
+        Page ada = visit();
+        open(ada, "permit", "Ada", Map.of());
+        ada.locator(".tiptap").click();
+        ada.keyboard().type("Site");
+        choose(ada, png(61));
+        await("Site|[61]|", ada);
+        ada.keyboard().type("Plan");
+        List<String> paths = attachments(ada, "permit");
+        press(ada, "ControlOrMeta+a", "ControlOrMeta+x");
+        assertThat(attachments(ada, "permit")).isEmpty();
+        Object client = ada.evaluate("container.clientId");
+        backend.eraseHistory("permit").join();
+        ada.waitForFunction("old => container.connectionState === 'connected' && container.clientId !== old", client);
+
+        press(ada, "ControlOrMeta+v");
+        await("Site|[61]|Plan", ada);
+        assertThat(attachments(ada, "permit")).hasSize(1).doesNotContainAnyElementsOf(paths);
+    }
+
+    @Test
     void offlineAsASuggestionAndNextToAReleasedPage() throws IOException {
         backend.open("lease", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), "Plan")).join().close();
         Page ada = visit();
