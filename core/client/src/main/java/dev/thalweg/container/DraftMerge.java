@@ -82,8 +82,11 @@ final class DraftMerge {
         joined.seen = point;
         for (PendingBatch batch : pending.drain()) {
             operations.addAll(batch.remaining());
-            joined.number = joined.number == 0 ? batch.number : joined.number;
-            joined.reference = batch.reference;
+            if (joined.number == 0) {
+                joined.number = batch.number;
+                // After a failed merge, later edits refer to a later state.
+                joined.reference = batch.reference;
+            }
         }
         for (PendingOp operation : operations) {
             if (operation instanceof PendingOp.Edit edit) {
