@@ -91,7 +91,11 @@ final class Replacing implements PendingOp.Owner {
                             PartAdditions.follow(container);
                         }
                         events = container.subscribe(event -> on(container, event));
-                        forwarding = container.onRejectedEdit(edit -> previous.submissions.reject(edit, 0));
+                        forwarding = container.onRejectedEdit(edit -> {
+                            // Equal snapshots can now hide different removed content, which an undo would bring back.
+                            expected.replaceAll((channel, snapshot) -> null);
+                            previous.submissions.reject(edit, 0);
+                        });
                         container.submissions.returns.keeper = new Collector();
                         advance();
                     }
