@@ -141,7 +141,7 @@ class ImagesIT {
         ada.locator(".tiptap").click();
         ada.keyboard().type("Site");
         choose(ada, png(61));
-        await("Site|[61]|", ada);
+        await("Site|[61]", ada);
         ada.keyboard().type("Plan");
         List<String> paths = attachments(ada, "permit");
         press(ada, "ControlOrMeta+a", "ControlOrMeta+x");
