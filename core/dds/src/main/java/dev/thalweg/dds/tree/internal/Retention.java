@@ -16,6 +16,8 @@ final class Retention {
     /** The commits that the application may undo. */
     final Set<Commit> retained = new HashSet<>();
     private final Timeline timeline;
+    /* The revisions of the latest search whose detached trees are used, and not only their empty cells. */
+    private final Set<Revision> withTrees = new HashSet<>();
     private int survivors;
     private int sweptAt;
     private int search;
@@ -31,12 +33,12 @@ final class Retention {
                 || timeline.start() - sweptAt > survivors / 2 + MIN_GARBAGE;
     }
 
-    /** Returns the revisions that the trunk uses. The forest must show all of it. */
+    /** Returns the revisions whose detached trees the trunk uses. The forest must show all of it. */
     List<Revision> usedByTrunk() {
         markTrunk();
         List<Revision> used = new ArrayList<>();
         for (Revision revision : timeline.revisions.all()) {
-            if (revision.mark == search) {
+            if (withTrees.contains(revision)) {
                 used.add(revision);
             }
         }
@@ -83,6 +85,7 @@ final class Retention {
 
     private void markTrunk() {
         search++;
+        withTrees.clear();
         oldest = Integer.MAX_VALUE;
         for (int i = timeline.start(); i < timeline.end(); i++) {
             mark(timeline.get(i));
@@ -91,11 +94,14 @@ final class Retention {
 
     private void mark(Commit commit) {
         mark(commit.revision);
+        withTrees.add(commit.revision);
         commit.mentions.forEach(this::mark);
         for (int i = 0; i < commit.log.size; i++) {
             Object entry = commit.log.entries[i];
             if (entry instanceof Name name) {
                 mark(name.revision);
+            } else if (entry instanceof Node node) {
+                mark(node);
             } else if (entry instanceof Place place) {
                 mark(place);
             }
@@ -133,6 +139,7 @@ final class Retention {
         boolean reachable = top != null && top.name != null && top.climb(null, true) != null;
         while (top != null && top.name != null) {
             mark(top.name.revision);
+            withTrees.add(top.name.revision);
             top = !reachable || top.place == null || Node.isGone(top.place) ? null : top.place.owner.climb(null, false);
         }
     }
