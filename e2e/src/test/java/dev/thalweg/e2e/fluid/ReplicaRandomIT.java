@@ -9,6 +9,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -314,7 +315,10 @@ class ReplicaRandomIT {
 
         @Override
         public void deferred(DocumentKey document, String reason) {
-            refusals.add(reason);
+            // A replica that was loaded again asks clients to rebase what is concurrent to its summary.
+            if (!reason.equals(Rebasing.OUTDATED)) {
+                refusals.add(reason);
+            }
         }
 
         /* Writes fail on purpose. */

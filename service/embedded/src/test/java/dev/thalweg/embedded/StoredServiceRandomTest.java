@@ -273,10 +273,14 @@ class StoredServiceRandomTest {
             int seen = get(platform.call(() -> {
                 log.add("retention");
                 tabs.forEach(Tab::cut);
-                other.dispose();
+                // The last message that a summary covers is kept, so the tabs must miss an earlier one.
+                other.object(MAP, SharedMap.TYPE).set("missed", JsonValue.of(0));
+                other.object(MAP, SharedMap.TYPE).delete("missed");
                 deleted = true;
                 return other.sequenceNumber();
             }));
+            until(() -> !other.dirty());
+            get(platform.run(other::dispose));
             DocumentService document = services(platform.platform(), tokens).service().open(id);
             Callable<String> missed = () -> get(platform
                     .<List<SequencedMessage>>ask(page -> document.deltas(seen, Integer.MAX_VALUE, page))
