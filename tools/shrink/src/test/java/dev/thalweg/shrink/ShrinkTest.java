@@ -186,7 +186,7 @@ class ShrinkTest {
                 export { main };
                 """);
 
-        assertThat(small).contains(".a;").contains(".tell(");
+        assertThat(small).contains(".a,").contains(".tell(");
         assertThat(member(small, "\\.(\\w+)=\\w+\\.a\\b")).isNotIn("a", "b");
     }
 
@@ -344,8 +344,8 @@ class ShrinkTest {
                 };
                 export { main };
                 """);
-        assertThat(small).containsPattern("function \\w+\\(a,b\\)\\{this\\.(\\w)=b;this\\.(\\w)=a;this\\.(\\w)=0\\}")
-                .containsPattern("=new \\w+\\((\\w=)?a\\(\\),a\\(\\)\\);b\\.push\\(\\w\\);\\w\\.\\w=7");
+        assertThat(small).containsPattern("function \\w+\\(a,b\\)\\{this\\.(\\w)=b,this\\.(\\w)=a,this\\.(\\w)=0\\}")
+                .containsPattern("=new \\w+\\((\\w=)?a\\(\\),a\\(\\)\\),b\\.push\\(\\w\\),\\w\\.\\w=7");
     }
 
     /**
@@ -429,7 +429,7 @@ class ShrinkTest {
                 };
                 export { main };
                 """);
-        assertThat(small).contains("(a,b,c)=>{b=a();c=a();a(c,b);a(b,c)}");
+        assertThat(small).contains("(a,b,c)=>{b=a(),c=a(),a(c,b),a(b,c)}");
     }
 
     /** The list only creates an object; the clock calls the browser and is initialized at its first use. */
@@ -454,7 +454,7 @@ class ShrinkTest {
                 export { main };
                 """);
         assertThat(small).containsPattern("=new \\w\\(\"nothing\"\\);const").contains("performance.now()")
-                .containsPattern("a=>\\{a\\(\\w\\);\\w\\(\\);a\\(\\w\\)\\}");
+                .containsPattern("a=>\\{a\\(\\w\\),\\w\\(\\),a\\(\\w\\)\\}");
     }
 
     private static String member(String program, String pattern) {
