@@ -85,8 +85,8 @@ final class Counterparts {
     private void noteMoved() {
         for (Commit commit : timeline.pending) {
             for (Step step : commit.steps()) {
-                if (commit.undoes == 0 && bringsBack(step) instanceof Node node
-                        && !duplicates.identity(node).isEmpty()) {
+                Node node = bringsBack(step);
+                if (commit.undoes == 0 && node != null && !duplicates.identity(node).isEmpty()) {
                     present.putIfAbsent(duplicates.identity(node), node);
                 }
             }
@@ -191,7 +191,8 @@ final class Counterparts {
     private List<Node> leftOut(Change change) {
         List<Node> found = new ArrayList<>();
         for (Step step : change.steps) {
-            if (bringsBack(step) instanceof Node top && counterpart(top) == null && !dropped.contains(top)) {
+            Node top = bringsBack(step);
+            if (top != null && counterpart(top) == null && !dropped.contains(top)) {
                 duplicates.visit(top, (id, node) -> {
                     if (present.getOrDefault(id, node) != node && node.place instanceof Cell) {
                         found.add(node);
