@@ -542,6 +542,7 @@ class BoardSampleIT {
         editor.getByLabel("Attach an image").setInputFiles(ROOT.resolve("docs/console.png"));
         awaitImage(editor.getByAltText("Image 1"));
         button(editor, "Close").click();
+        assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
         editor.reload();
         assertCards(editor, "Later", "Plan the next one");
