@@ -560,9 +560,6 @@ final class Oracle {
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
             view.entries.forEach(entry -> shown.addAll(List.of(entry.name(), entry.place())));
         }
-        // A later restore has also written to the rows and cards that were removed concurrently.
-        operations.subMap(from, false, to, true).values().stream().map(operation -> operation.author.restore())
-                .filter(Objects::nonNull).forEach(restore -> shown.addAll(at(restore.point).names()));
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();
             Item item = items.get(name);
