@@ -129,6 +129,12 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     @Override
     public Withdrawal<CounterOperation, CounterEvent> withdrawal() {
         return new Withdrawal<>(this) {
+            /* A store would not know afterwards what the undo had reverted. */
+            @Override
+            protected @Nullable CounterOperation again(CounterOperation operation) {
+                return undos != null && undos.revertsWithdrawn(operation) ? null : operation;
+            }
+
             @Override
             protected void discard(CounterOperation operation) {
                 withdrawn(operation);

@@ -19,7 +19,8 @@ final class PendingUndos {
         /* If it comes from a store: the pending increment that it reverts. */
         @Nullable
         Increment stored;
-        /* Whether another client has undone the same restore, or that increment was withdrawn. */
+        boolean withdrawn;
+        /* Whether another client has undone the same restore. */
         boolean repeated;
 
         Undo(Increment increment, Restores restores) {
@@ -61,7 +62,12 @@ final class PendingUndos {
 
     /** Called for a rejected increment. Only the undo stack knows the undos that do not come from a store. */
     void withdrawn(CounterOperation increment) {
-        undos.forEach(undo -> undo.repeated |= undo.stored == increment);
+        undos.forEach(undo -> undo.withdrawn |= undo.stored == increment);
+    }
+
+    /** Returns whether an increment reverts one that was withdrawn. */
+    boolean revertsWithdrawn(CounterOperation increment) {
+        return undos.removeIf(undo -> undo.withdrawn && undo.increment == increment);
     }
 
     /** Called for an increment of another client that undoes the edit with a sequence number. */
@@ -105,6 +111,6 @@ final class PendingUndos {
     }
 
     private boolean isNeedless(Undo undo) {
-        return undo.repeated || restores.haveReverted(undo.target(), undo.count);
+        return undo.withdrawn || undo.repeated || restores.haveReverted(undo.target(), undo.count);
     }
 }
