@@ -65,7 +65,12 @@ final class MapTracker extends KeyedTracker<MapOperation> {
     void untrackedWithdrawn(Object operation) {
         for (String key : operation instanceof MapOperation.Set set ? List.of(set.key())
                 : operation instanceof MapOperation.Delete delete ? List.of(delete.key()) : locations()) {
-            remote(key, restores.sequenced.apply(key));
+            WriteHistory history = history(key);
+            JsonValue value = restores.sequenced.apply(key);
+            if (history == null || !history.withdrawUntracked(
+                    operation instanceof MapOperation.Set set ? set.value() : null, value)) {
+                remote(key, value);
+            }
         }
     }
 

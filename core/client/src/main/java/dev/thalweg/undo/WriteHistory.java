@@ -1,6 +1,7 @@
 package dev.thalweg.undo;
 
 import dev.thalweg.json.JsonValue;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The stack of writes to one location, such as a key or cell. {@link KeyedTracker} explains how it is used. */
@@ -72,6 +73,23 @@ final class WriteHistory {
         } else {
             insertBelowPending(theirs);
         }
+    }
+
+    /**
+     * Replaces the {@link #untracked} write if it has a withdrawn value. The undos that write it again are corrected.
+     *
+     * @return false if it has another value
+     */
+    boolean withdrawUntracked(@Nullable JsonValue withdrawn, @Nullable JsonValue sequenced) {
+        Write first = untracked;
+        if (first == null || !Objects.equals(first.value, withdrawn)) {
+            return false;
+        }
+        first.withdrawing = true;
+        first.below = new Write(sequenced, null, null);
+        replace(first, first.below);
+        untracked = null;
+        return true;
     }
 
     /** Removes a write from the stack, wherever it is. */
