@@ -114,9 +114,15 @@ final class Compaction {
 
     /** Moves the anchors of a run that is about to leave the tree to its neighbours. */
     static void moveAnchors(Run run) {
-        for (Anchor anchor : run.takeAnchors()) {
+        List<Anchor> anchors = run.takeAnchors();
+        for (Anchor anchor : anchors) {
+            // Both ends of a pending interval have passed each other for good only on runs that cannot move any more.
+            boolean emptied = false;
+            for (int i = 0; anchor.owner != null && run.pending() && i < anchors.size(); i++) {
+                emptied |= anchors.get(i) != anchor && anchors.get(i).owner == anchor.owner;
+            }
             Run to = RunTree.adjacent(run, anchor.forward);
-            while (to != null && obsolete(to)) {
+            while (to != null && (emptied ? to.live == 0 : obsolete(to))) {
                 to = RunTree.adjacent(to, anchor.forward);
             }
             anchor.moveOn(to);
