@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
@@ -44,20 +45,27 @@ abstract class RevertiblePart<R> extends Part {
     final @Nullable Reason revert(List<Runnable> back) {
         discardReplaced();
         R reverted = last;
-        revert(reverted, next -> {
-            replaced = reverted;
-            last = next;
-            back.add(() -> {
-                discard.accept(next);
-                last = reverted;
-                replaced = null;
+        Restores restores = tracker.restores;
+        restores.yields = true;
+        restores.yielded = false;
+        try {
+            revert(reverted, next -> {
+                replaced = reverted;
+                last = next;
+                back.add(() -> {
+                    discard.accept(next);
+                    last = reverted;
+                    replaced = null;
+                });
             });
-        });
+        } finally {
+            restores.yields = false;
+        }
         if (replaced != null) {
             return null;
         }
         skipped();
-        return Reason.GONE;
+        return restores.yielded ? Reason.OVERWRITTEN : Reason.GONE;
     }
 
     @Override

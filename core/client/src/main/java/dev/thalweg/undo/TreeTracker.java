@@ -96,6 +96,8 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     }
 
     private final class TreePart extends RevertiblePart<TreeCommit> {
+        private boolean overwritten;
+
         TreePart(TreeCommit first) {
             super(TreeTracker.this, "nodes", first, TreeCommit::undoable, TreeCommit::release);
         }
@@ -104,7 +106,7 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         void revert(TreeCommit commit, Consumer<TreeCommit> next) {
             reverting = next;
             try {
-                if (commit.revertible()) {
+                if (commit.revertible() && !overwritten) {
                     commit.revert();
                 }
             } finally {
@@ -114,7 +116,8 @@ final class TreeTracker extends Tracker<ChannelOperation> {
 
         @Override
         void skipped() {
-            // A schema change of another client has dropped the edit. If released, it would count as withdrawn.
+            // A schema change of another client may have dropped the edit. If released, it would count as withdrawn.
+            overwritten |= restores.yielded;
         }
 
         @Override

@@ -141,14 +141,14 @@ public final class UndoRedoStackManager {
         });
     }
 
-    /** Records this client's edits of a matrix. An undo puts a cell's value back even if others have changed it. */
+    /** Records this client's edits of a matrix. An undo skips the cells that have another value by now. */
     public Subscription track(SharedMatrix matrix) {
         return tracked(new MatrixTracker(this, matrix));
     }
 
     /**
-     * Records this client's edits of a tree, except for changes of its schema. An undo puts a node back even if others
-     * have moved or replaced it since.
+     * Records this client's edits of a tree, except for changes of its schema. An undo skips the fields and keys
+     * that have another value by now, but puts a node back even if others have moved it since.
      */
     public Subscription track(SharedTree tree) {
         TreeTracker tracker = new TreeTracker(this, tree);

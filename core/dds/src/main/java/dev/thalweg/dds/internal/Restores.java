@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Restores {
     /** The member with {@link #undoes} in the operations of counters, maps and trees. */
     public static final String UNDOES = "undoes";
+    /** The member of the operations of trees and matrices that were made with {@link #yields}. */
+    public static final String YIELDS = "yields";
 
     /**
      * Adds a restore of this client's user to an undo stack. It receives each operation before that is applied, and the
@@ -41,6 +43,10 @@ public final class Restores {
      * otherwise 0. It is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
      */
     public int undoes;
+    /** Whether the undo or redo that is being made keeps the values that have been written since. Fluid's do not. */
+    public boolean yields;
+    /** Set when it does keep one. */
+    public boolean yielded;
     /** The increment that is being undone or redone, unless the undo comes from a store. */
     public @Nullable Undoable reverted;
     /** Whether the edit that is being submitted is an undo from the own stack of an editor. It is no step of the document. */

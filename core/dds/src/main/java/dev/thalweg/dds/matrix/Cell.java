@@ -55,6 +55,15 @@ final class Cell {
         return writer == null || reference >= writtenAt || writer.equals(clientId);
     }
 
+    /** Notes the value of another client below the pending writes. */
+    void hide(@Nullable JsonValue theirs) {
+        for (Write write = newest; write != null; write = write.older) {
+            if (write.yields || write.older == null) {
+                write.hidden = new ShownValue(theirs, null);
+            }
+        }
+    }
+
     void losePendingWrites() {
         for (Write write = newest; write != null && !write.lost; write = write.older) {
             write.lost = true;

@@ -1,6 +1,8 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.sequence.internal.Run;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A row or column in which a cell has been written. Other rows and columns are only counted. */
@@ -19,10 +21,12 @@ final class Line {
     /** The line to which its pending writes go when they are resubmitted. */
     @Nullable
     Line successor;
-    /** Whether it is a copy that this client has removed again, although its successor stays. */
+    /** Whether this client has removed it as a copy or by an undo, although its successor stays. */
     boolean cancelled;
     /** Whether an undo of this client has copied it. */
     boolean copied;
+    /** The crossing lines at which others have written to a copy of it, while this client can undo its removal. */
+    Map<Line, Line> writtenInCopies = Map.of();
 
     Line(Lines lines, int index) {
         this.lines = lines;
@@ -43,6 +47,16 @@ final class Line {
     Line newest() {
         Run copy = lines.copyOf(index);
         return copy == null ? this : ((Lines) copy.content()).open(copy.start() + lines.offset(index));
+    }
+
+    /** Called when another user writes to a cell of this line. An undo that copies its original then takes that value. */
+    void written(Line crossing) {
+        Run run = lines.returningOriginal(index);
+        if (run != null) {
+            Line line = ((Lines) run.content()).open(run.start() + lines.offset(index));
+            line.writtenInCopies = line.writtenInCopies.isEmpty() ? new LinkedHashMap<>() : line.writtenInCopies;
+            line.writtenInCopies.put(crossing, this);
+        }
     }
 
     boolean isPending() {

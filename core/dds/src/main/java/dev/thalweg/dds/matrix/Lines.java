@@ -79,7 +79,8 @@ final class Lines extends Units {
             if (line.successor != other && !line.isPending() && !line.copied) {
                 axis.kernel.returned(line);
             }
-            line.cancelled = line.isPending() && line.position() < 0 && other.position() >= 0;
+            line.cancelled = (line.isPending() || isBeingUndone(line.index)) && line.position() < 0
+                    && other.position() >= 0;
             other.replacement = null;
             line.replacement = other;
             line.successor = other;

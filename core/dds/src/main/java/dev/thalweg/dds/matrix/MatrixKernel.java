@@ -179,6 +179,7 @@ final class MatrixKernel
         write.restores = operation.restores;
         write.copies = write.restores != null || undoes || operation.fills != null;
         write.fills = operation.fills;
+        write.yields = operation.yields;
         write.reference = reference.getAsInt();
         writes.add(write);
         if (!write.copies && write.value != null) {
@@ -192,7 +193,7 @@ final class MatrixKernel
 
     private static void record(MatrixOperation operation, Line row, Line column) {
         if (operation.revertible != null) {
-            operation.revertible.add(row, column, ShownValue.of(Cells.get(row, column)));
+            operation.revertible.add(row, column, ShownValue.of(Cells.get(row, column)), operation);
         }
     }
 
@@ -277,7 +278,26 @@ final class MatrixKernel
         }
         missed.forEach(this::copy);
         missed.clear();
+        for (Write write : writes) {
+            changed |= keepHidden(write);
+        }
         return changed;
+    }
+
+    /* Lets an undo write the value that it would hide, or nothing if its cell has that anyway. Returns whether it does. */
+    private boolean keepHidden(Write write) {
+        ShownValue hidden = write.hidden;
+        if (hidden == null || !write.yields || write.done || write.unsent || write.row.forgotten()
+                || write.column.forgotten()) {
+            return false;
+        }
+        Cell cell = Cells.open(write.row, write.column);
+        write.value = hidden.value();
+        write.restores = hidden;
+        write.hidden = null;
+        write.done = Objects.equals(ShownValue.of(cell, write.older).value(), write.value);
+        changed(write.row, write.column, write.done ? remove(write) : cell.shown());
+        return true;
     }
 
     /** Called for a removed line that is back. The pending copies that were made while it was removed lack its cells. */
@@ -391,6 +411,11 @@ final class MatrixKernel
                     && !column.lines.isNewer(column.index, seen)) {
                 record(operation, row, column);
             }
+            if (operation.fills == null && matrix != null
+                    && ChannelDriver.restores(matrix).by(context.clientId()) == null) {
+                row.written(column);
+                column.written(row);
+            }
             if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {
                 missed.clear();
             } else if (row.newest().isPending() || column.newest().isPending()) {
@@ -413,6 +438,9 @@ final class MatrixKernel
         boolean accepted = cell.accepts(context.clientId(), context.referenceSequenceNumber());
         if (accepted) {
             cell.value = operation.value;
+            if (own == null) {
+                cell.hide(cell.value);
+            }
         }
         if (accepted && switchedAt != NEVER) {
             cells.protect(row, column, context.clientId(), context.sequenceNumber());

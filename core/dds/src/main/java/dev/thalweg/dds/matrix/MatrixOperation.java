@@ -39,6 +39,8 @@ public final class MatrixOperation implements ChannelOperation {
     /** If it writes a value of an original to the copy that an undo has inserted: the axis of these lines. */
     @Nullable
     Axis fills;
+    /** Whether it is a write of an undo that is not resubmitted over a concurrent write of another client. */
+    boolean yields;
     /** Whether it comes from a store, which does not say whether it reverts another one. */
     boolean restored;
     @Nullable
@@ -61,6 +63,7 @@ public final class MatrixOperation implements ChannelOperation {
         MatrixOperation successor = new MatrixOperation(row, column, value, firstWriterWins);
         successor.axis = axis;
         successor.fills = fills;
+        successor.yields = yields;
         successor.stamps = stamps;
         successor.write = write;
         successor.revertible = revertible;

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Revertible {
     private sealed interface Change {}
 
-    private record CellChange(Line row, Line column, ShownValue before) implements Change {}
+    private record CellChange(Line row, Line column, ShownValue before, MatrixOperation made) implements Change {}
 
     private record LinesChange(Axis axis, Tracked lines) implements Change {}
 
@@ -40,8 +41,8 @@ public final class Revertible {
         return undoable;
     }
 
-    void add(Line row, Line column, ShownValue before) {
-        changes.add(new CellChange(row, column, before));
+    void add(Line row, Line column, ShownValue before, MatrixOperation made) {
+        changes.add(new CellChange(row, column, before, made));
     }
 
     Tracked add(Axis axis, SequenceEdit edit) {
@@ -67,8 +68,7 @@ public final class Revertible {
         matrix.withoutListeners(() -> {
             for (int i = changes.size() - 1; i >= 0; i--) {
                 switch (changes.get(i)) {
-                    case CellChange cell -> redo.write(cell.row.currentPosition(), cell.column.currentPosition(),
-                            cell.before.remaining(), null);
+                    case CellChange cell -> redo.writeBack(cell);
                     case LinesChange change -> change.lines.revert(edit -> redo.edit(change.axis, edit));
                 }
             }
@@ -80,13 +80,32 @@ public final class Revertible {
         return redo;
     }
 
-    private void write(int row, int column, ShownValue value, @Nullable Axis fills) {
-        if (row >= 0 && column >= 0) {
-            MatrixOperation operation = matrix.writing(row, column, value.value());
-            operation.restores = value;
-            operation.fills = fills;
-            send(operation, fills == null);
+    private void writeBack(CellChange cell) {
+        int row = cell.row.currentPosition();
+        int column = cell.column.currentPosition();
+        if (row < 0 || column < 0) {
+            return;
         }
+        Restores restores = ChannelDriver.restores(matrix);
+        Write made = cell.made.write;
+        if (restores.yields
+                && !Objects.equals(matrix.getCell(row, column), made == null ? cell.made.value : made.value)) {
+            restores.yielded = true;
+            return;
+        }
+        ShownValue value = restores.yields && made != null && made.hidden != null ? made.hidden
+                : cell.before.remaining();
+        Write source = value.write();
+        // The return to a pending write counts as a new one.
+        write(row, column, value, null, restores.yields && (source == null || source.done || source.yields));
+    }
+
+    private void write(int row, int column, ShownValue value, @Nullable Axis fills, boolean yields) {
+        MatrixOperation operation = matrix.writing(row, column, value.value());
+        operation.restores = value;
+        operation.fills = fills;
+        operation.yields = yields;
+        send(operation, fills == null);
     }
 
     private Stamp edit(Axis axis, SequenceEdit edit) {
@@ -107,8 +126,13 @@ public final class Revertible {
         original.copied = true;
         Axis axis = copy.lines.axis;
         List<Write> writes = new ArrayList<>();
-        Map<Line, Object> contents = new LinkedHashMap<>();
+        Map<Line, @Nullable Object> contents = new LinkedHashMap<>();
         axis.cells.forEach(original, contents::put);
+        original.writtenInCopies.forEach((other, line) -> {
+            if (!line.forgotten() && !other.forgotten()) {
+                contents.put(other, axis.rows ? Cells.get(line, other) : Cells.get(other, line));
+            }
+        });
         for (Line other : new ArrayList<>(contents.keySet())) {
             if (other.returnsWithout(original)) {
                 contents.putIfAbsent(other.newest(), contents.get(other));
@@ -126,7 +150,7 @@ public final class Revertible {
             int row = write.row.position();
             int column = write.column.position();
             if (row >= 0 && column >= 0) {
-                write(row, column, Objects.requireNonNull(write.restores), axis);
+                write(row, column, Objects.requireNonNull(write.restores), axis, false);
             } else if (!write.row.forgotten() && !write.column.forgotten()) {
                 // The line that crosses is removed. The value is not sent, but returns if that is reverted as well.
                 write.unsent = true;

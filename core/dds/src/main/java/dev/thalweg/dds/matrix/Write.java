@@ -24,6 +24,11 @@ final class Write {
     boolean deleted;
     /** Whether it is a part of an undo, which may come from a store. */
     boolean copies;
+    /** See {@link MatrixOperation#yields}. */
+    boolean yields;
+    /** The concurrent write of another client that it replaces, if it is the oldest one of its cell or yields. */
+    @Nullable
+    ShownValue hidden;
     /** See {@link MatrixOperation#fills}. */
     @Nullable
     Axis fills;

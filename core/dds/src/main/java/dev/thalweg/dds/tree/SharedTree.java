@@ -200,7 +200,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         Undoable undoable = commit.undoable;
         Restores restores = ChannelDriver.restores(this);
         restores.undoing(undoable == null ? 0 : undoable.start(),
-                () -> commit(editor -> editor.revert(commit), kind, undoable, done));
+                () -> commit(editor -> editor.revert(commit, restores), kind, undoable, done));
     }
 
     void announce(List<TreeEvent> changes) {

@@ -35,6 +35,26 @@ public abstract class Units {
         return run != null && run.superseded;
     }
 
+    /** Returns whether a pending undo of this client removes a unit. */
+    public final boolean isBeingUndone(int index) {
+        Run run = run(index);
+        for (Link link = run == null ? null : run.removals; link != null; link = link.next) {
+            if (link.stamp.pending() && link.stamp.undoes) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the run of which a unit is a copy, if an undo of this client can bring that back; otherwise null. */
+    public final @Nullable Run returningOriginal(int index) {
+        Run run = run(index);
+        do {
+            run = run == null ? null : run.original;
+        } while (run != null && !mayReturn(run));
+        return run;
+    }
+
     /** Lets a copy stay although its original was removed, together with its neighbours in the copy. */
     public final void keep(int index) {
         for (Run run = run(index); run != null; run = run.original) {
@@ -75,7 +95,11 @@ public abstract class Units {
     /** Returns whether an undo of this client can bring back a unit. */
     public final boolean mayReturn(int index) {
         Run run = run(index);
-        return run != null && run.shown == 0 && !run.removedByOthers && Tracked.current(run.tags) != null;
+        return run != null && mayReturn(run);
+    }
+
+    private static boolean mayReturn(Run run) {
+        return run.shown == 0 && !run.removedByOthers && Tracked.current(run.tags) != null;
     }
 
     /** Returns whether a tombstone has data that an undo in another sequence needs. */

@@ -58,6 +58,10 @@ public final class Commit {
     /** If it is an undo or a redo of this client: {@code Restores.undoes} and {@code Restores.count} at that time. */
     int undoes;
     int restores;
+    /** Whether it is an undo or a redo that keeps the values which others have written since. */
+    boolean yields;
+    /** {@link Timeline#lastRemote} when this client made it. */
+    int lastRemote;
     /** While it is pending: whether it or an earlier one was dropped and kept, see {@link Repetition}. */
     boolean stale;
     /** While it is stale: the former value of {@link #droppedAt}. */

@@ -78,7 +78,7 @@ final class Counterparts {
         }
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         keepOrder();
-        return changed;
+        return duplicates.overwrites.apply(edited) || changed;
     }
 
     /* A move brings back a removed node, which then stands for its removed copies. */
@@ -119,7 +119,7 @@ final class Counterparts {
         }
     }
 
-    /* Gives returning nodes the cells of `Duplicates.beforeCopies`, and lets the insertions after them follow. */
+    /* Gives new and returning nodes the cells of `Duplicates.beforeCopies`, and lets the insertions after them follow. */
     private void keepOrder() {
         Map<@Nullable Place, Name> emptied = new HashMap<>();
         for (Commit commit : timeline.pending) {
@@ -129,19 +129,21 @@ final class Counterparts {
                 }
             }
         }
-        if (emptied.isEmpty()) {
+        if (emptied.isEmpty() && present.isEmpty()) {
             return;
         }
         cells.clear();
-        // What was inserted behind a cell that a returning node has passed stays before that node.
-        Map<@Nullable Cell, @Nullable Cell> passed = new HashMap<>();
         Log log = new Log();
         for (Commit commit : timeline.pending) {
+            timeline.begin(commit);
             for (Change change : commit.changes) {
                 for (int i = 0; i < change.cells.size(); i++) {
                     Change.NewCell old = change.cells.get(i);
-                    change.cells.set(i, new Change.NewCell(old.cell(),
-                            passed.getOrDefault(old.anchor(), (Cell) moved(old.anchor())), old.name()));
+                    Change.NewCell created = duplicates
+                            .beforeCopies(new Change.NewCell(old.cell(), (Cell) moved(old.anchor()), old.name()));
+                    changed |= created.anchor() != old.anchor();
+                    change.cells.set(i, created);
+                    forest.create(created, log);
                 }
                 forest.declare(change, log);
                 for (int i = 0; i < change.steps.size(); i++) {
@@ -149,14 +151,8 @@ final class Counterparts {
                     Name name = emptied.remove(step.target);
                     Cell cell = step.target instanceof Cell target ? target : null;
                     Change.NewCell created = name == null || cell == null ? null
-                            : duplicates.beforeCopies(cell, name, commit.revision);
+                            : duplicates.beforeCopies(step.node, cell, name, commit.revision);
                     if (cell != null && created != null) {
-                        for (Cell left = Cells.previous(cell); left != null
-                                && left != created.anchor(); left = Cells.previous(left)) {
-                            if (left.node == null && !cells.containsKey(left)) {
-                                passed.put(left, created.anchor());
-                            }
-                        }
                         change.cells.add(created);
                         forest.create(created, log);
                         cells.put(cell, created.cell());
@@ -210,12 +206,6 @@ final class Counterparts {
             if (array != null) {
                 change.cells.set(i, Change.NewCell.of(array, anchor(created.anchor(), array), created.name()));
                 cells.put(created.cell(), change.cells.get(i).cell());
-            } else {
-                Cell cell = copyBefore(created.anchor());
-                if (cell != null) {
-                    change.cells.set(i, new Change.NewCell(created.cell(), cell, created.name()));
-                    changed = true;
-                }
             }
         }
         for (Name name : change.builds) {
@@ -263,19 +253,6 @@ final class Counterparts {
             change.steps.add(new Step(Step.DETACH, node, null, commit.revision.fresh()));
             changed = true;
         }
-    }
-
-    /* Returns the cell with the copy of a removed element, if it was inserted into the same gap, before its empty cell. */
-    private @Nullable Cell copyBefore(@Nullable Cell empty) {
-        Name name = empty == null || empty.node != null ? null : empty.name;
-        Node copy = name == null ? null : counterpart(name.tree);
-        for (Cell left = empty; name != null && copy != null && left != null
-                && (left.node == null || left.order >= name.revision.order); left = Cells.previous(left)) {
-            if (left.node == copy) {
-                return left;
-            }
-        }
-        return null;
     }
 
     private @Nullable Place place(@Nullable Place place) {

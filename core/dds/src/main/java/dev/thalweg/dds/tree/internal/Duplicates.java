@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Duplicates {
     private static final int MIN_GARBAGE = 64;
 
+    final Overwrites overwrites;
     private final Timeline timeline;
     private final Forest forest;
     private final Retention retention;
@@ -39,10 +40,12 @@ final class Duplicates {
         this.timeline = timeline;
         this.retention = retention;
         forest = timeline.forest;
+        overwrites = new Overwrites(timeline);
     }
 
     /** Called for each commit of another client. */
     void received(Commit commit) {
+        overwrites.received(commit);
         for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
             due |= step.target != null && !timeline.pending.isEmpty();
             if (step.node != null && step.target != null && step.node.value() == null) {
@@ -81,7 +84,8 @@ final class Duplicates {
         Map<String, Node> tops = new HashMap<>();
         for (Node top : arrived.isEmpty() ? List.<Node>of() : returned) {
             if (forest.inDocument(top)) {
-                visit(top, (id, node) -> tops.put(id, identity(top).isEmpty() ? top : node));
+                boolean unnamed = identity(top).isEmpty();
+                visit(top, (id, node) -> tops.put(id, unnamed ? top : node));
             }
         }
         Set<Node> doubled = new LinkedHashSet<>();
@@ -132,22 +136,12 @@ final class Duplicates {
     }
 
     /**
-     * Returns a new cell for a node that returns to an empty one, if copies of later elements stand before that; otherwise
-     * null. A copy is inserted before all empty cells of its gap, wherever its original was among them.
+     * Returns a new cell for a node that returns to an empty one, if it belongs further to the left; otherwise null.
      *
      * @param emptied the name that the cell has had since the node left
      */
-    Change.@Nullable NewCell beforeCopies(Cell cell, Name emptied, Revision revision) {
-        Cell first = null;
-        for (Cell left = arrived.isEmpty() ? null : Cells.previous(cell); left != null; left = Cells.previous(left)) {
-            if (left.node != null) {
-                if (left.order < emptied.revision.order || !hasOriginalAfter(cell, origins.get(left),
-                        arrived.contains(left.node) ? identity(left.node) : "")) {
-                    break;
-                }
-                first = left;
-            }
-        }
+    Change.@Nullable NewCell beforeCopies(@Nullable Node node, Cell cell, Name emptied, Revision revision) {
+        Cell first = firstCopy(cell, emptied, node == null ? "" : identity(node));
         if (first == null) {
             return null;
         }
@@ -156,18 +150,52 @@ final class Duplicates {
         return created;
     }
 
-    /* Searches the rest of a gap for a cell, or for a removed node with an identity. */
-    private boolean hasOriginalAfter(Cell cell, @Nullable Cell origin, String identity) {
-        Cells cells = cell.owner.cells();
-        int end = origin == null && identity.isEmpty() ? 0 : cells.position(Cells.before(cell, true));
-        for (int i = Cells.before(cell, false) + 1; i < end; i++) {
-            Cell later = cells.at(i);
-            Node removed = later.name == null || identity.isEmpty() ? null : later.name.tree;
-            if (later == origin || removed != null && identity.equals(identity(removed))) {
-                return true;
+    /** Returns a pending cell with another anchor if it belongs further to the left, or else as it is. */
+    Change.NewCell beforeCopies(Change.NewCell created) {
+        Cell anchor = created.anchor();
+        Cell first = anchor == null || anchor.name == null || Node.isGone(anchor) ? null
+                : firstCopy(anchor, anchor.name, "");
+        if (anchor == null || first == null) {
+            return created;
+        }
+        origins.put(created.cell(), anchor);
+        return new Change.NewCell(created.cell(), Cells.previous(first), created.name());
+    }
+
+    /*
+     * A copy is inserted before all empty cells of its gap, wherever its original was among them. Returns the first cell
+     * before an empty one that stands for a later one, or from which the copy of an element has been removed again.
+     */
+    private @Nullable Cell firstCopy(Cell empty, Name emptied, String identity) {
+        Set<@Nullable Object> later = new HashSet<>();
+        Cells cells = empty.owner.cells();
+        int end = arrived.isEmpty() ? 0 : cells.position(Cells.before(empty, true));
+        for (int i = Cells.before(empty, false); i < end; i++) {
+            later.add(cells.at(i));
+            later.add(cells.at(i) == empty ? "" : removed(cells.at(i)));
+        }
+        later.remove("");
+        Cell first = null;
+        for (Cell left = end == 0 ? null : Cells.previous(empty); left != null
+                && (left.node == null || left.order >= emptied.revision.order); left = Cells.previous(left)) {
+            Node node = left.node;
+            if (later.contains(origins.get(left)) || (node != null
+                    ? arrived.contains(node) && later.contains(identity(node))
+                    : !identity.isEmpty() && identity.equals(removed(left)) && arrived.contains(nodeOf(left)))) {
+                first = left;
             }
         }
-        return false;
+        return first;
+    }
+
+    private static @Nullable Node nodeOf(Cell empty) {
+        return empty.name == null ? null : empty.name.tree;
+    }
+
+    /* Returns the identity of the node that was removed from a cell, or an empty string. */
+    private String removed(Cell empty) {
+        Node node = nodeOf(empty);
+        return node == null ? "" : identity(node);
     }
 
     /** Visits the nodes with identifiers from the top downwards. */

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeContent;
@@ -20,6 +21,8 @@ public final class Editor {
     /** The commit that the edits undo or redo, or null. */
     @Nullable
     Commit reverted;
+    /** See {@link Commit#yields}. */
+    boolean yields;
     /** The nodes that stand for the content of the next edit, or null to build them. */
     @Nullable
     Node reused;
@@ -179,10 +182,16 @@ public final class Editor {
     }
 
     /** Undoes a commit. */
-    public void revert(Commit commit) {
+    public void revert(Commit commit, Restores restores) {
         reverted = commit;
+        yields = restores.yields;
         requireAlone("an edit cannot be undone");
         List<Inverse> steps = commit.droppedAt == Commit.NEVER ? Inverse.of(commit) : List.of();
+        if (yields) {
+            int all = steps.size();
+            steps = keepingOthers(commit, steps);
+            restores.yielded = steps.size() < all;
+        }
         List<Node> returning = new ArrayList<>();
         for (Inverse inverse : steps) {
             if (inverse.node() != null && inverse.place() != null && !forest.inDocument(inverse.node())) {
@@ -194,10 +203,10 @@ public final class Editor {
             for (Inverse inverse : steps) {
                 Place place = inverse.place();
                 if (place instanceof Cell cell && cell.name != null) {
-                    Change.NewCell created = duplicates.beforeCopies(cell, cell.name, revision);
+                    Change.NewCell created = duplicates.beforeCopies(inverse.node(), cell, cell.name, revision);
                     place = created == null ? cell : create(created);
-                } else if (place instanceof Slot slot && slot.owner != forest.top) {
-                    place = duplicates.current(slot.owner).slot(slot.key);
+                } else if (place instanceof Slot slot) {
+                    place = current(slot);
                 }
                 int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
                 Node node = inverse.node();
@@ -224,6 +233,30 @@ public final class Editor {
             again = possible.size() < steps.size();
             steps = possible;
         }
+    }
+
+    /* Leaves out the slots that have another value by now. The others get what the commit has really replaced. */
+    private List<Inverse> keepingOthers(Commit commit, List<Inverse> steps) {
+        Map<@Nullable Place, Step> writes = new LinkedHashMap<>();
+        commit.steps().forEach(step -> writes.put(step.target, step));
+        List<Inverse> kept = new ArrayList<>();
+        for (Inverse inverse : steps) {
+            if (!(inverse.place() instanceof Slot slot && writes.get(slot) instanceof Step write)) {
+                kept.add(inverse);
+            } else if (isSame(current(slot).node, write.node)) {
+                kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
+            }
+        }
+        return kept;
+    }
+
+    private static boolean isSame(@Nullable Node one, @Nullable Node other) {
+        return one == other
+                || one != null && other != null && Contents.toTypedJson(one).equals(Contents.toTypedJson(other));
+    }
+
+    private Slot current(Slot slot) {
+        return slot.owner == forest.top ? slot : duplicates.current(slot.owner).slot(slot.key);
     }
 
     /** Runs edits, and takes them back if they throw. */

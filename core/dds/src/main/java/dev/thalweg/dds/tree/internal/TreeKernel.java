@@ -329,6 +329,7 @@ public final class TreeKernel
         }
         commit.changes = running.finish();
         commit.reverts = running.reverted;
+        commit.yields = running.yields;
         noteUndo(commit);
         if (commit.changes.isEmpty()) {
             return null;
@@ -387,6 +388,7 @@ public final class TreeKernel
         }
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
+        commit.yields = json.has(Restores.YIELDS);
         if (operation.has("refreshers")) {
             duplicates.restored();
         }
@@ -715,6 +717,7 @@ public final class TreeKernel
                 .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
                 .put("changeset", new JsonArray(changeset))
                 .put("version", repetition.anyStale() ? STALE_VERSION : VERSION)
+                .putIfPresent(Restores.YIELDS, commit.yields ? JsonValue.of(true) : null)
                 .putIfPresent(Restores.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
         return commit.operation;
     }
@@ -727,6 +730,7 @@ public final class TreeKernel
     private void noteUndo(Commit commit) {
         commit.undoes = host().restores().undoes;
         commit.restores = host().restores().count();
+        commit.lastRemote = timeline.lastRemote;
     }
 
     private void addPending(Commit commit) {

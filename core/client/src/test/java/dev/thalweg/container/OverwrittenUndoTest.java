@@ -1,0 +1,192 @@
+package dev.thalweg.container;
+
+import static dev.thalweg.container.MarkedEdit.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.container.Device.Program;
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeHistory;
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.schema.DataTypes;
+import dev.thalweg.undo.UndoOutcome;
+import dev.thalweg.undo.UndoRedoStackManager;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An undo keeps what another user has written to the same field of a tree or cell of a matrix. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class OverwrittenUndoTest {
+    private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new)).checked();
+    private final Device device = new Device(rig, MarkedEdit.SCHEMA);
+    private final Program program = device.open(true);
+    private final Container other = rig.join().container;
+    private Container own = program.container();
+    private UndoRedoStackManager undo;
+
+    @Parameter
+    boolean reopens;
+
+    @BeforeEach
+    void fill() {
+        get(own, SharedTree.TYPE).initialize(
+                new TreeSchema(FieldSchema.required("form"),
+                        Map.of("form", new NodeSchema.MapNode(List.of(TreeSchema.STRING)))),
+                new TreeContent.Fields("form", Map.of()));
+        get(own, SharedMatrix.TYPE).insertRows(0, 1);
+        get(own, SharedMatrix.TYPE).insertCols(0, 2);
+        write(own, "first", "first");
+        undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        undo.track(get(own, SharedMatrix.TYPE));
+    }
+
+    private void write(Container container, String... values) {
+        container.runTransaction(() -> {
+            for (int i = 0; i < values.length; i++) {
+                get(container, SharedTree.TYPE).root().set("f" + i, TreeContent.of(JsonValue.of(values[i])));
+                get(container, SharedMatrix.TYPE).setCell(0, i, JsonValue.of(values[i]));
+            }
+        });
+        rig.service.advance(20_000);
+    }
+
+    private void reconnect() {
+        rig.service.advance(20_000);
+        if (reopens) {
+            program.kill();
+            own = device.open(true).container();
+        } else {
+            own.connect();
+        }
+    }
+
+    private void assertSettlesAs(String... values) {
+        rig.service.advance(20_000);
+        for (Container each : List.of(own, other)) {
+            for (int i = 0; i < values.length; i++) {
+                assertThat(get(each, SharedTree.TYPE).root().value("f" + i)).isEqualTo(JsonValue.of(values[i]));
+                assertThat(get(each, SharedMatrix.TYPE).getCell(0, i)).isEqualTo(JsonValue.of(values[i]));
+            }
+        }
+    }
+
+    @Test
+    void skipsALaterValueAndSaysSo() {
+        write(own, "mine");
+        write(other, "theirs");
+
+        UndoOutcome outcome = undo.undoOperation();
+
+        assertThat(outcome.done()).isZero();
+        assertThat(outcome.skipped()).extracting(UndoOutcome.Skipped::reason)
+                .containsExactly(UndoOutcome.Reason.OVERWRITTEN, UndoOutcome.Reason.OVERWRITTEN);
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void doesNotUndoASkippedEditInItsRedo() {
+        write(own, "mine");
+        write(other, "theirs");
+        undo.undoOperation();
+        write(other, "mine");
+
+        undo.redoOperation();
+
+        assertSettlesAs("mine", "first");
+    }
+
+    @Test
+    void revertsAndRepeatsTheRestOfAStep() {
+        write(own, "mine", "mine");
+        write(other, "theirs");
+
+        undo.undoOperation();
+        assertSettlesAs("theirs", "first");
+        undo.redoOperation();
+        assertSettlesAs("theirs", "mine");
+    }
+
+    @Test
+    void keepsAValueThatWasWrittenAfterAnUndo() {
+        write(own, "mine");
+        undo.undoOperation();
+        rig.service.advance(20_000);
+        write(other, "theirs");
+
+        undo.redoOperation();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void bringsBackAValueThatTheEditHasReplacedUnseen() {
+        own.disconnect();
+        write(own, "mine");
+        write(other, "theirs");
+        own.connect();
+        assertSettlesAs("mine", "first");
+
+        undo.undoOperation();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void yieldsAfterOfflineUndos() {
+        write(own, "one", "one");
+        write(own, "two", "two");
+        own.disconnect();
+        undo.undoOperation();
+        undo.undoOperation();
+        write(other, "theirs");
+        reconnect();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void leavesNoTraceOfAnOfflineEditAndItsUndo() {
+        own.disconnect();
+        write(own, "mine", "mine");
+        undo.undoOperation();
+        write(other, "theirs");
+        reconnect();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void sendsAnOfflineEditThatWasRedone() {
+        own.disconnect();
+        write(own, "mine");
+        undo.undoOperation();
+        undo.redoOperation();
+        write(other, "theirs");
+        reconnect();
+
+        assertSettlesAs("mine", "first");
+    }
+
+    @Test
+    void leavesTheHistoryOfATreeAsInFluid() {
+        try (TreeHistory history = get(own, SharedTree.TYPE).history(1)) {
+            write(own, "mine");
+            write(other, "theirs");
+            history.undo();
+        }
+
+        assertThat(get(own, SharedTree.TYPE).root().value("f0")).isEqualTo(JsonValue.of("first"));
+    }
+}
