@@ -136,7 +136,10 @@ final class Drafts {
             openedAt = world.head();
             world.note(tab + " has #" + point);
             tab.show(container);
-            container.onReturnedWork(work -> tab.user.returned.addAll(new View(work.document()).names()));
+            container.onReturnedWork(work -> {
+                tab.user.returned.addAll(new View(work.document()).names());
+                work.edits().forEach(edit -> oracle.reasons.add(edit.reason()));
+            });
         }
 
         boolean ended() {

@@ -4,7 +4,7 @@ package dev.thalweg.service.simulation;
 enum Excuse {
     /** A concurrent item is next to content that a restore has replaced as a whole, because the history is deleted. */
     REPLACED("A restore has replaced the text around this edit"),
-    /** An item was brought back twice, one of its copies has no name, and its author was told. */
+    /** An undo and a restore without names have doubled an item, or brought back rows or columns in another order. */
     DOUBLE("Another user may have brought back the same content as this undo");
 
     private static final String REFUSED = System.getProperty("thalweg.simulation.refuse", "");

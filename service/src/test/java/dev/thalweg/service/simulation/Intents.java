@@ -35,6 +35,8 @@ final class Intents {
 
     /** Begins the record of an edit. */
     Change begin(Container container, View before) {
+        // A later edit from the store can repeat a rejected item, and is then rejected in its turn.
+        rejected.removeIf(before::has);
         return new Change(tab, container, before,
                 pending.isEmpty() ? container.sequenceNumber() : pending.getFirst().seen);
     }
@@ -132,7 +134,8 @@ final class Intents {
                 .orElse(null);
         Link.Refusal refusal = tab.link.refusals.get(edit.reason());
         List<Change> candidates = known == null ? sendable() : List.of(known);
-        edit.edits().forEach(each -> rejected.addAll(Oracle.namesIn(each.operation().toJson())));
+        edit.edits().stream().map(each -> each.operation().toJson()).filter(json -> !json.contains("\"quote\""))
+                .forEach(json -> rejected.addAll(Oracle.namesIn(json)));
         if (tab.device != null && tab.device.copied) {
             // The other store may get it accepted. It is then concurrent to the later edits of this page.
             edit.edits().forEach(each -> oracle.detach(tab.user, each.operation().toJson()));

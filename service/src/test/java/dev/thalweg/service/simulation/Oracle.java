@@ -87,7 +87,7 @@ final class Oracle {
         boolean collectable;
         /** Whether it is a block that can lack its words: a user has inserted another one among them, or it was rejected. */
         boolean divided;
-        /** The card with which its owner has moved it, or null. */
+        /** The card with which its owner has moved it or brought it back, or null. */
         String movedWith;
         /** The text of a card. */
         Handle text;
@@ -247,14 +247,15 @@ final class Oracle {
                                         && !Collections.disjoint(List.of(place.split("/")), change.removes)))
                 .forEach(item -> item.droppedIn.add(change.tab));
         for (String name : change.adds) {
-            require(!change.reverts || !isForbidden(name) || change.before.has(name) || !change.after.has(name)
+            require(!change.reverts || !isForbidden(name) || !change.after.has(name)
                     || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft,
                     UNDO_IS_WHOLE,
                     () -> "an undo has written the rejected " + name);
         }
-        for (View.Entry entry : change.moves.isEmpty() ? List.<View.Entry>of() : change.after.entries) {
+        for (View.Entry entry : change.after.entries) {
             Item item = items.get(entry.name());
-            if (item != null && item.owner == change.tab.user && change.moves.contains(entry.parent())) {
+            if (item != null && item.owner == change.tab.user && (change.moves.contains(entry.parent())
+                    || change.reverts && change.adds.contains(entry.parent()))) {
                 item.movedWith = entry.parent();
             }
         }
@@ -342,7 +343,7 @@ final class Oracle {
         }
         requireSame(before, after, intended, AS_INTENDED, "what an edit of " + author.user() + " has not touched");
         after.entries.forEach(this::checkPlace);
-        order.see(after, touched, (one, other) -> excuse(Excuse.REPLACED,
+        order.see(after, touched, (one, other) -> excuse(one.matches("[rm].*") ? Excuse.DOUBLE : Excuse.REPLACED,
                 missedCopy(one, other) || missedCopy(other, one), NOTHING_STRAYS,
                 () -> one + " was after " + other + ", and is before it now"));
         suggestions.sequenced(before, after, author);
@@ -408,8 +409,13 @@ final class Oracle {
             } else if (any((change, place) -> change.writes.contains(place), List.of(entry.place()))) {
                 List<Change> writers = changes.stream().filter(each -> each.writes.contains(entry.place())).toList();
                 // A redo counts as a new write.
-                if (View.isKey(entry.place()) && writers.stream().allMatch(each -> each.reverts && !each.redoes)
-                        && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen) {
+                boolean undone = writers.stream().allMatch(each -> each.reverts && !each.redoes)
+                        && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen;
+                if (undone && !View.isKey(entry.place())) {
+                    // In a field or a cell, an undo that is on its way competes like any write.
+                    require(item.arrivedAt > author.since(), NOTHING_VANISHES,
+                            () -> "a resubmitted undo has overwritten " + entry);
+                } else if (undone) {
                     // Of several pending undos, only the last one is corrected.
                     require(writers.size() > 1, NOTHING_VANISHES,
                             () -> "an undo has overwritten a concurrent value of " + entry.place());
@@ -445,7 +451,7 @@ final class Oracle {
             }
             item.insertedAfter = author.restore() == null ? item.insertedAfter : author.restore().seen;
             if (author.restore() != null && entry.isCard()) {
-                // It has reverted what was stored in the removed card, and was about to return with a pending move.
+                // It has reverted what was stored in the removed card, and was about to return with a move or undo.
                 touched(author.restore().point, author.restore().seen, (each, other) -> true).stream().map(items::get)
                         .filter(inner -> inner != null && item.name.equals(inner.movedWith))
                         .forEach(inner -> inner.dropped = true);
@@ -559,6 +565,13 @@ final class Oracle {
         Set<String> shown = new HashSet<>();
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
             view.entries.forEach(entry -> shown.addAll(List.of(entry.name(), entry.place())));
+        }
+        // A later restore writes the cells of its point, also into a line that is removed while it is on its way.
+        for (Operation operation : operations.subMap(from, false, to, true).values()) {
+            if (operation.author.restore() instanceof Restore restore) {
+                at(restore.point).without(at(restore.seen)).stream().filter(entry -> entry.part().equals(Board.MATRIX))
+                        .forEach(entry -> shown.add(entry.name()));
+            }
         }
         for (Matcher found = NAME.matcher(data); found.find();) {
             String name = found.group();

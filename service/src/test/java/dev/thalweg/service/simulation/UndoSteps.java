@@ -173,9 +173,9 @@ final class UndoSteps {
             return incomplete;
         }
         for (String place : entry.edit.touched) {
-            if (View.isKey(place) && !entry.isRestore && entry.disturbed.isEmpty() && open.contains(place)
+            if (after.hasPlace(place) && !entry.isRestore && entry.disturbed.isEmpty() && open.contains(place)
                     && !change.followsPending) {
-                String wanted = valueOfKey(entry, place, before, redo);
+                String wanted = valueOf(entry, place, before, redo);
                 if (wanted != null && !wanted.equals(after.valueAt(place))) {
                     return "; " + place + " must have " + wanted + ", not " + after.valueAt(place);
                 }
@@ -184,8 +184,8 @@ final class UndoSteps {
         return null;
     }
 
-    /* In a map, the write of another client stays, also one that the step has hidden. Returns null if that is open. */
-    private String valueOfKey(Entry entry, String place, View before, boolean redo) {
+    /* The write of another client stays, also one that the step has hidden. Returns null if that is open. */
+    private String valueOf(Entry entry, String place, View before, boolean redo) {
         String shown = before.valueAt(place);
         Oracle.Item item = shown == null ? null : oracle.item(shown);
         if (item == null || item.arrivedAt == 0) {

@@ -268,6 +268,12 @@ final class View {
         return byName.containsKey(name);
     }
 
+    /** Returns whether a name is that of a key, or of a field or cell that the view has. */
+    boolean hasPlace(String place) {
+        String[] parts = place.split("/");
+        return isKey(place) || isPlaceOfValue(place) && has(parts[0]) && (isCard(parts[0]) || has(parts[1]));
+    }
+
     /** Returns the entries whose items another view lacks. */
     List<Entry> without(View other) {
         return entries.stream().filter(entry -> !other.has(entry.name())).toList();
