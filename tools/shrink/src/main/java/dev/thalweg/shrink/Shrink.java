@@ -99,6 +99,7 @@ final class Shrink {
             throw new IllegalArgumentException(name + " cannot be read: " + result.errors);
         }
         Constants.rewrite(compiler.getRoot());
+        StringArrays.rewrite(compiler.getRoot());
         Locals.rewrite(compiler.getRoot());
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));

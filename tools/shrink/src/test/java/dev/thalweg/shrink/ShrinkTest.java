@@ -76,6 +76,19 @@ class ShrinkTest {
     }
 
     @Test
+    void splitsOneStringForALongArrayUnlessAnElementHasTheSeparator() {
+        String program = RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = () => [%s"{high, low;} tide"];
+                export { a_all as all };
+                """;
+
+        assertThat(Shrink.shrink(program.formatted("\"ebb\",".repeat(100))))
+                .contains('"' + "ebb~".repeat(100) + "{high, low;} tide\".split(\"~\")");
+        assertThat(Shrink.shrink(program.formatted("\"e~b\",".repeat(100)))).contains("[\"e~b\",\"e~b\",");
+    }
+
+    @Test
     void joinsOnlyConsecutiveExpressions() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
