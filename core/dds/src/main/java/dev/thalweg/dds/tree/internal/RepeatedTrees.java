@@ -15,7 +15,7 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
     /* The commits behind the point. Their revisions can be freed and created again. */
     private final Set<String> later = new HashSet<>();
     private final List<Node> inMessage = new ArrayList<>();
-    /* The trees that are still removed, with the last message that has repeated each. */
+    /* The nodes that are still removed, with the last message that has repeated each. */
     private final Map<Node, Integer> repeated = new HashMap<>();
 
     RepeatedTrees(TreeKernel kernel) {
@@ -34,7 +34,14 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
     @Override
     public void copy(Name name, Node tree) {
         if (!later.contains(id(name.revision))) {
+            // A tree can return without the nodes that were replaced or removed in it meanwhile.
+            int next = inMessage.size();
             inMessage.add(tree);
+            for (; next < inMessage.size(); next++) {
+                if (inMessage.get(next).value() == null) {
+                    inMessage.addAll(inMessage.get(next).children());
+                }
+            }
         }
     }
 
