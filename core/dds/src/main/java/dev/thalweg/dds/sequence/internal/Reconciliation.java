@@ -82,6 +82,10 @@ public final class Reconciliation {
             sequence.unstamp(original, removal);
         }
         renameUnits(copy, target);
+        if (copy.copy != null && copy.copy.insertion.original == copy) {
+            // A withdrawal would take the copy of a deleted run for that of a rejected one.
+            copy.copy.insertion.original = target;
+        }
         copy.insertion.original = null;
         copy.insertion.scattered = true;
         sequence.delete(copy);
