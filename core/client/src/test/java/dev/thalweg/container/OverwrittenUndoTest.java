@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An undo keeps what another user has written to the same field of a tree or cell of a matrix. */
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(booleans = {false, true})
 class OverwrittenUndoTest {
     private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new)).checked();
+    private final RejectingFront front = new RejectingFront(rig);
     private final Device device = new Device(rig, MarkedEdit.SCHEMA);
     private final Program program = device.open(true);
     private final Container other = rig.join().container;
@@ -42,7 +44,7 @@ class OverwrittenUndoTest {
     void fill() {
         get(own, SharedTree.TYPE).initialize(
                 new TreeSchema(FieldSchema.required("form"),
-                        Map.of("form", new NodeSchema.MapNode(List.of(TreeSchema.STRING)))),
+                        Map.of("form", new NodeSchema.MapNode(List.of(TreeSchema.STRING, "form")))),
                 new TreeContent.Fields("form", Map.of()));
         get(own, SharedMatrix.TYPE).insertRows(0, 1);
         get(own, SharedMatrix.TYPE).insertCols(0, 2);
@@ -177,6 +179,78 @@ class OverwrittenUndoTest {
         reconnect();
 
         assertSettlesAs("mine", "first");
+    }
+
+    @Test
+    void doesNotRedoAnUndoThatWasDropped() {
+        write(own, "mine");
+        own.disconnect();
+        undo.undoOperation();
+        write(other, "theirs");
+        own.connect();
+        assertSettlesAs("theirs", "first");
+
+        undo.redoOperation();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void yieldsInARowThatAnotherUserHasBroughtBack() {
+        write(own, "mine");
+        own.disconnect();
+        undo.undoOperation();
+        UndoRedoStackManager theirs = new UndoRedoStackManager(other);
+        theirs.track(get(other, SharedMatrix.TYPE));
+        get(other, SharedMatrix.TYPE).removeRows(0, 1);
+        theirs.undoOperation();
+        write(other, "theirs");
+        reconnect();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void yieldsInARowWhoseRemovalWasUndoneOffline() {
+        write(own, "mine");
+        own.disconnect();
+        get(own, SharedMatrix.TYPE).removeRows(0, 1);
+        undo.undoOperation();
+        undo.undoOperation();
+        write(other, "theirs");
+        reconnect();
+
+        assertSettlesAs("theirs", "first");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsAnObjectInWhichAnotherUserHasWritten(boolean offline) {
+        get(own, SharedTree.TYPE).root().set("address", new TreeContent.Fields("form", Map.of()));
+        rig.service.advance(20_000);
+        if (offline) {
+            own.disconnect();
+        }
+        get(other, SharedTree.TYPE).root().get("address").set("city", TreeContent.of("theirs"));
+        rig.service.advance(20_000);
+
+        undo.undoOperation();
+        reconnect();
+
+        rig.service.advance(20_000);
+        assertThat(get(own, SharedTree.TYPE).root().get("address").value("city")).isEqualTo(JsonValue.of("theirs"));
+    }
+
+    @Test
+    void staysAnUndoIfTheEditBeforeItsOwnIsRejected() {
+        own.disconnect();
+        write(own, "forbidden");
+        write(own, "mine");
+        undo.undoOperation();
+        reconnect();
+
+        assertSettlesAs("first", "first");
+        assertThat(front.rejections).isOne();
     }
 
     @Test

@@ -413,7 +413,7 @@ final class Oracle {
                         && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen;
                 if (undone && !View.isKey(entry.place())) {
                     // In a field or a cell, an undo that is on its way competes like any write.
-                    require(item.arrivedAt > author.since(), NOTHING_VANISHES,
+                    require(item.arrivedAt > author.since() || !after.hasPlace(entry.place()), NOTHING_VANISHES,
                             () -> "a resubmitted undo has overwritten " + entry);
                 } else if (undone) {
                     // Of several pending undos, only the last one is corrected.
@@ -493,7 +493,10 @@ final class Oracle {
             // The same holds for the removal of its card.
             Map<String, Change> removals = new HashMap<>();
             gone.forEach(entry -> cause(ordered, before.lineage(entry), after, change -> change.removes)
-                    .filter(removal -> !any((change, name) -> change.moves.contains(name), before.lineage(entry)))
+                    .filter(removal -> !any((change, name) -> change.moves.contains(name)
+                            || change.tab == author.tab() && removal.tab != change.tab
+                                    && change.resolves.contains(name),
+                            before.lineage(entry)))
                     .ifPresent(change -> removals.put(entry.name(), change)));
             removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.

@@ -22,6 +22,17 @@ final class Cell {
         return newest == null || newest.lost ? value : newest.value;
     }
 
+    /** Returns the newest pending write of a value, or null. */
+    @Nullable
+    ShownValue pendingValue(@Nullable JsonValue wanted) {
+        for (Write write = newest; write != null; write = write.older) {
+            if (wanted != null && wanted.equals(write.value)) {
+                return new ShownValue(wanted, write);
+            }
+        }
+        return null;
+    }
+
     void add(Write write) {
         write.older = newest;
         if (newest != null) {
@@ -55,10 +66,11 @@ final class Cell {
         return writer == null || reference >= writtenAt || writer.equals(clientId);
     }
 
-    /** Notes the value of another client below the pending writes. */
-    void hide(@Nullable JsonValue theirs) {
-        for (Write write = newest; write != null; write = write.older) {
-            if (write.yields || write.older == null) {
+    /** Notes the value of another client below a pending write, or for null below all. */
+    void hide(@Nullable JsonValue theirs, @Nullable Write first) {
+        Write end = first == null ? null : first.older;
+        for (Write write = newest; write != null && write != end; write = write.older) {
+            if (write.yields || write.older == end) {
                 write.hidden = new ShownValue(theirs, null);
             }
         }

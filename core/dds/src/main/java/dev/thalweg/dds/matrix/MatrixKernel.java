@@ -174,9 +174,11 @@ final class MatrixKernel
         }
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
         record(operation, write.row, write.column);
-        Cells.open(write.row, write.column).add(write);
+        Cell cell = Cells.open(write.row, write.column);
+        write.replaced = cell.shown();
+        write.restores = operation.restored && undoes ? cell.pendingValue(write.value) : operation.restores;
+        cell.add(write);
         operation.write = write;
-        write.restores = operation.restores;
         write.copies = write.restores != null || undoes || operation.fills != null;
         write.fills = operation.fills;
         write.yields = operation.yields;
@@ -286,16 +288,26 @@ final class MatrixKernel
 
     /* Lets an undo write the value that it would hide, or nothing if its cell has that anyway. Returns whether it does. */
     private boolean keepHidden(Write write) {
-        ShownValue hidden = write.hidden;
-        if (hidden == null || !write.yields || write.done || write.unsent || write.row.forgotten()
-                || write.column.forgotten()) {
+        if (write.done || write.unsent || write.row.forgotten() || write.column.forgotten()) {
             return false;
         }
         Cell cell = Cells.open(write.row, write.column);
-        write.value = hidden.value();
-        write.restores = hidden;
+        JsonValue below = ShownValue.of(cell, write.older).value();
+        if (!Objects.equals(below, write.replaced)) {
+            // The write may also have moved to the cell of another line.
+            write.replaced = below;
+            cell.hide(below, write);
+        }
+        ShownValue hidden = write.hidden;
+        if (hidden == null || !write.yields) {
+            return false;
+        }
         write.hidden = null;
-        write.done = Objects.equals(ShownValue.of(cell, write.older).value(), write.value);
+        write.done = Objects.equals(below, hidden.value());
+        if (!write.done) {
+            write.value = hidden.value();
+            write.restores = hidden;
+        }
         changed(write.row, write.column, write.done ? remove(write) : cell.shown());
         return true;
     }
@@ -439,7 +451,7 @@ final class MatrixKernel
         if (accepted) {
             cell.value = operation.value;
             if (own == null) {
-                cell.hide(cell.value);
+                cell.hide(cell.value, null);
             }
         }
         if (accepted && switchedAt != NEVER) {
@@ -515,6 +527,9 @@ final class MatrixKernel
         if (write != null && !write.row.forgotten() && !write.column.forgotten()
                 && Cells.get(write.row, write.column) instanceof Cell cell) {
             write.withdrawnFor = ShownValue.of(cell, write.older);
+            if (write.newer != null) {
+                write.newer.replaced = write.replaced;
+            }
         }
         return rollback(operation);
     }

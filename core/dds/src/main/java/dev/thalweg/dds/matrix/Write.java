@@ -26,6 +26,9 @@ final class Write {
     boolean copies;
     /** See {@link MatrixOperation#yields}. */
     boolean yields;
+    /** The value that its user has replaced. */
+    @Nullable
+    JsonValue replaced;
     /** The concurrent write of another client that it replaces, if it is the oldest one of its cell or yields. */
     @Nullable
     ShownValue hidden;

@@ -60,8 +60,8 @@ public final class Commit {
     int restores;
     /** Whether it is an undo or a redo that keeps the values which others have written since. */
     boolean yields;
-    /** {@link Timeline#lastRemote} when this client made it. */
-    int lastRemote;
+    /** The number of commits that this client had received when it made this one. */
+    int received;
     /** While it is pending: whether it or an earlier one was dropped and kept, see {@link Repetition}. */
     boolean stale;
     /** While it is stale: the former value of {@link #droppedAt}. */

@@ -78,7 +78,7 @@ final class Counterparts {
         }
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         keepOrder();
-        return duplicates.overwrites.apply(edited) || changed;
+        return duplicates.overwrites.adapt(timeline.pending, edited, this::place) || changed;
     }
 
     /* A move brings back a removed node, which then stands for its removed copies. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Duplicates {
     private static final int MIN_GARBAGE = 64;
 
-    final Overwrites overwrites;
+    final Overwrites overwrites = new Overwrites();
     private final Timeline timeline;
     private final Forest forest;
     private final Retention retention;
@@ -40,12 +40,15 @@ final class Duplicates {
         this.timeline = timeline;
         this.retention = retention;
         forest = timeline.forest;
-        overwrites = new Overwrites(timeline);
     }
 
     /** Called for each commit of another client. */
     void received(Commit commit) {
-        overwrites.received(commit);
+        commit.received = overwrites.received;
+        // A restore of this client's user is undone before the earlier edits are.
+        if (isNeeded() && commit.undoable == null) {
+            overwrites.received(commit);
+        }
         for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
             due |= step.target != null && !timeline.pending.isEmpty();
             if (step.node != null && step.target != null && step.node.value() == null) {
@@ -68,12 +71,18 @@ final class Duplicates {
 
     /** Forgets the nodes that have been freed. The forest must show the whole trunk. */
     void sweep() {
-        if (!isNeeded() || arrived.size() + revived.size() > 2 * survivors + MIN_GARBAGE) {
+        if (!isNeeded() || size() > 2 * survivors + MIN_GARBAGE) {
             arrived.removeIf(node -> !isNeeded() || !node.exists());
             origins.keySet().removeIf(cell -> !isNeeded() || Node.isGone(cell));
             revived.removeIf(node -> !isNeeded() || !node.exists());
-            survivors = arrived.size() + revived.size();
+            overwrites.editedAt.keySet().removeIf(node -> !isNeeded() || node.climb(null, false) instanceof Node top
+                    && top != forest.top && !top.exists());
+            survivors = size();
         }
+    }
+
+    private int size() {
+        return arrived.size() + revived.size() + overwrites.editedAt.size();
     }
 
     /**

@@ -243,16 +243,11 @@ public final class Editor {
         for (Inverse inverse : steps) {
             if (!(inverse.place() instanceof Slot slot && writes.get(slot) instanceof Step write)) {
                 kept.add(inverse);
-            } else if (isSame(current(slot).node, write.node)) {
+            } else if (duplicates.overwrites.isUnchanged(current(slot).node, write.node, commit)) {
                 kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
             }
         }
         return kept;
-    }
-
-    private static boolean isSame(@Nullable Node one, @Nullable Node other) {
-        return one == other
-                || one != null && other != null && Contents.toTypedJson(one).equals(Contents.toTypedJson(other));
     }
 
     private Slot current(Slot slot) {

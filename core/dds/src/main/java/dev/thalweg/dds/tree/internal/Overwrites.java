@@ -1,80 +1,95 @@
 package dev.thalweg.dds.tree.internal;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the values that other clients write to the slots of pending undos, if these {@linkplain Commit#yields yield}. */
+/** Keeps the undos that {@linkplain Commit#yields yield} from replacing what other clients have written to a slot. */
 final class Overwrites {
-    private final Timeline timeline;
-    /* The latest write to each slot since the pending commits were last adapted, and its commit. */
-    private final Map<@Nullable Place, Step> steps = new HashMap<>();
-    private final Map<@Nullable Place, Commit> commits = new HashMap<>();
-
-    Overwrites(Timeline timeline) {
-        this.timeline = timeline;
+    /** A slot with pending writes. */
+    private static final class Written {
+        /* The value on which the user has built, and what the slot has in its place. */
+        @Nullable
+        Node assumed;
+        @Nullable
+        Node actual;
+        boolean conflicts;
+        /* Whether the steps so far leave the actual value in the slot, and whether one of them is sent. */
+        boolean intact = true;
+        boolean sent;
     }
 
-    /** Called for each commit of another client. */
+    /** The number of commits of other clients so far. */
+    int received;
+    /** For the nodes in which these have edited something, that number after the latest one. */
+    final Map<Node, Integer> editedAt = new HashMap<>();
+
+    /** Called for a commit of another client while this one has something to undo or to send. */
     void received(Commit commit) {
-        if (timeline.pending.isEmpty()) {
-            clear();
-            return;
-        }
+        received++;
         for (Step step : commit.steps()) {
-            if (step.kind == Step.SET) {
-                steps.put(step.target, step);
-                commits.put(step.target, commit);
+            Place place = step.target != null || step.node == null ? step.target : step.node.place;
+            Node node = place == null ? null : place.owner;
+            // Concurrent moves can put a node into itself.
+            for (; node != null && editedAt.getOrDefault(node, 0) < received; node = node.above()) {
+                editedAt.put(node, received);
             }
         }
+    }
+
+    /** Returns whether the content of a slot is still what a commit has seen there. */
+    boolean isUnchanged(@Nullable Node content, @Nullable Node seen, Commit commit) {
+        return content == seen ? content == null || editedAt.getOrDefault(content, 0) <= commit.received
+                : content != null && seen != null && Contents.toTypedJson(content).equals(Contents.toTypedJson(seen));
     }
 
     /**
-     * Lets the pending undos write these values instead of older ones, or nothing if their slots have them anyway. The forest
-     * must show the trunk.
+     * Drops the steps of pending undos that would replace such a value, and lets the undo of a pending write bring it back.
+     * The forest must show the trunk.
      *
-     * @param edited the nodes in which the user has pending edits, and which therefore return
+     * @param edited  the nodes in which the user has pending edits, and which therefore return
+     * @param current returns the slot to which the edits of another one go
      * @return whether a commit has changed
      */
-    boolean apply(Set<Node> edited) {
+    boolean adapt(Iterable<Commit> pending, Set<Node> edited, UnaryOperator<@Nullable Place> current) {
         boolean changed = false;
-        Map<Place, @Nullable Node> held = new HashMap<>();
-        for (Commit commit : timeline.pending) {
+        Map<@Nullable Place, Written> slots = new HashMap<>();
+        for (Commit commit : pending) {
+            for (Inverse inverse : commit.inverse == null ? List.<Inverse>of() : commit.inverse) {
+                if (current.apply(inverse.place()) instanceof Slot slot && !slots.containsKey(slot)) {
+                    Written written = new Written();
+                    written.assumed = inverse.node();
+                    written.actual = slot.node;
+                    written.conflicts = !isUnchanged(slot.node, inverse.node(), commit);
+                    slots.put(slot, written);
+                }
+            }
             for (Change change : commit.changes) {
                 for (int i = change.steps.size() - 1; i >= 0; i--) {
                     Step step = change.steps.get(i);
-                    Place slot = step.target;
-                    Step theirs = steps.get(slot);
-                    Commit other = commits.get(slot);
-                    if (slot == null || theirs == null || other == null) {
+                    Written written = slots.get(step.target);
+                    if (written == null || !written.conflicts) {
                         continue;
                     }
-                    Node node = step.node;
-                    if (commit.yields && other.sequenceNumber > commit.lastRemote && wasPlaced(node)
-                            && wasPlaced(theirs.node) && !edited.contains(node)) {
-                        node = theirs.node;
-                        change.steps.set(i, step.with(node, slot));
-                        if (held.getOrDefault(slot, slot.node) == node) {
-                            change.steps.remove(i);
-                        }
+                    boolean yields = commit.yields && !edited.contains(step.node);
+                    if (yields && written.intact && (!written.sent || commit.undoesSequenced())) {
+                        change.steps.remove(i);
+                        written.assumed = step.node;
+                        changed = true;
+                        continue;
+                    }
+                    written.sent = true;
+                    written.intact = step.node == written.actual || yields && step.node == written.assumed;
+                    if (written.intact && step.node != written.actual) {
+                        change.steps.set(i, step.with(written.actual, step.target));
                         changed = true;
                     }
-                    held.put(slot, node);
                 }
             }
         }
-        clear();
         return changed;
-    }
-
-    /* False for the value of a pending commit, and of one that has had no effect. */
-    private static boolean wasPlaced(@Nullable Node node) {
-        return node == null || node.exists() && (node.name == null || node.name.built != node);
-    }
-
-    private void clear() {
-        steps.clear();
-        commits.clear();
     }
 }

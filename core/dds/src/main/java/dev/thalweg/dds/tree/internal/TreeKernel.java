@@ -389,6 +389,8 @@ public final class TreeKernel
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
         commit.yields = json.has(Restores.YIELDS);
+        // A later undo from the store needs what its user has seen.
+        Inverse.of(commit);
         if (operation.has("refreshers")) {
             duplicates.restored();
         }
@@ -730,7 +732,7 @@ public final class TreeKernel
     private void noteUndo(Commit commit) {
         commit.undoes = host().restores().undoes;
         commit.restores = host().restores().count();
-        commit.lastRemote = timeline.lastRemote;
+        commit.received = duplicates.overwrites.received;
     }
 
     private void addPending(Commit commit) {

@@ -25,6 +25,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     /* The nodes and slots whose history has changed, and the kept commits that edit them, whose undos change with it. */
     private final Set<@Nullable Object> subjects = new HashSet<>();
     private final List<Commit> affected = new ArrayList<>();
+    /* For the values of withdrawn commits, what their slots have without them. */
+    private final Map<@Nullable Node, @Nullable Node> replaced = new HashMap<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -66,6 +68,12 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
                     anchors.put(created.anchor(), anchor);
                 }
             }
+            for (int i = 0; commit.yields && i < change.steps.size(); i++) {
+                Step step = change.steps.get(i);
+                if (step.node != null && replaced.containsKey(step.node)) {
+                    change.steps.set(i, step.with(replaced.get(step.node), step.target));
+                }
+            }
             // A restored commit can have been made for another schema.
             repetition.validate(commit, change, anchors, schemaLost || !timeline.revisions.isOwn(commit.revision));
             if (commit.refusal != null || !change.required.isEmpty()) {
@@ -104,6 +112,11 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         schemaLost |= Commit.changesSchema(commit.changes);
         commit.changes.forEach(change -> Repetition.skipCells(change, anchors));
         commit.changes.forEach(this::addSubjects);
+        for (Step step : commit.steps()) {
+            if (step.target instanceof Slot slot && step.node != null && !step.node.exists()) {
+                replaced.put(step.node, slot.node);
+            }
+        }
         commit.rollBack();
         Repetition.discard(commit, null);
     }
