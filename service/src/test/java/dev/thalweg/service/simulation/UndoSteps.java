@@ -192,8 +192,9 @@ final class UndoSteps {
             return null;
         }
         if (!Objects.equals(shown, entry.target(!redo).valueAt(place))) {
-            // The undo may have brought back this very value.
+            // The undo may have brought back this very value, or another page the card in which the step has written it.
             return item.sender != tab && item.arrivedAt > entry.edit.seen
+                    && (View.isKey(place) || !entry.edit.touched.contains(shown))
                     && !shown.equals(entry.changes.getLast().after.valueAt(place)) ? shown : null;
         }
         Oracle.Item hidden = oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));

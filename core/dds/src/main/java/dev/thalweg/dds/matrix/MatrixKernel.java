@@ -293,7 +293,7 @@ final class MatrixKernel
         }
         Cell cell = Cells.open(write.row, write.column);
         JsonValue below = ShownValue.of(cell, write.older).value();
-        if (!Objects.equals(below, write.replaced)) {
+        if (write.fills == null && !Objects.equals(below, write.replaced)) {
             // The write may also have moved to the cell of another line.
             write.replaced = below;
             cell.hide(below, write);

@@ -181,13 +181,16 @@ final class Duplicates {
         int end = arrived.isEmpty() ? 0 : cells.position(Cells.before(empty, true));
         for (int i = Cells.before(empty, false); i < end; i++) {
             later.add(cells.at(i));
-            later.add(cells.at(i) == empty ? "" : removed(cells.at(i)));
+            later.add(removed(cells.at(i)));
         }
         later.remove("");
+        // Of the cells that an element and its copies have had, the first is the latest.
+        later.remove(removed(empty));
         Cell first = null;
         for (Cell left = end == 0 ? null : Cells.previous(empty); left != null
                 && (left.node == null || left.order >= emptied.revision.order); left = Cells.previous(left)) {
             Node node = left.node;
+            later.remove(removed(left));
             if (later.contains(origins.get(left)) || (node != null
                     ? arrived.contains(node) && later.contains(identity(node))
                     : !identity.isEmpty() && identity.equals(removed(left)) && arrived.contains(nodeOf(left)))) {

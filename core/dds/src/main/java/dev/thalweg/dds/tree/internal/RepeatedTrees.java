@@ -15,8 +15,10 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
     /* The commits behind the point. Their revisions can be freed and created again. */
     private final Set<String> later = new HashSet<>();
     private final List<Node> inMessage = new ArrayList<>();
-    /* The nodes that are still removed, with the last message that has repeated each. */
+    /* The trees that are still removed, with the last message that has repeated each. */
     private final Map<Node, Integer> repeated = new HashMap<>();
+    /* The nodes in their copies. A tree returns without those that were replaced or removed in it meanwhile. */
+    private final Map<Node, Set<Node>> contents = new HashMap<>();
 
     RepeatedTrees(TreeKernel kernel) {
         this.kernel = kernel;
@@ -34,13 +36,12 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
     @Override
     public void copy(Name name, Node tree) {
         if (!later.contains(id(name.revision))) {
-            // A tree can return without the nodes that were replaced or removed in it meanwhile.
-            int next = inMessage.size();
             inMessage.add(tree);
-            for (; next < inMessage.size(); next++) {
-                if (inMessage.get(next).value() == null) {
-                    inMessage.addAll(inMessage.get(next).children());
-                }
+            Set<Node> nodes = contents.computeIfAbsent(tree, absent -> new HashSet<>());
+            for (List<Node> open = new ArrayList<>(List.of(tree)); !open.isEmpty();) {
+                Node node = open.remove(open.size() - 1);
+                nodes.add(node);
+                open.addAll(node.value() == null ? node.children() : List.of());
             }
         }
     }
@@ -49,7 +50,21 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
     public void applied(int sequenceNumber) {
         inMessage.forEach(tree -> repeated.put(tree, sequenceNumber));
         inMessage.clear();
-        repeated.keySet().removeIf(tree -> kernel.status(tree) == TreeNode.Status.IN_DOCUMENT);
+        for (Node tree : new ArrayList<>(repeated.keySet())) {
+            if (isShown(tree)) {
+                int last = repeated.remove(tree);
+                for (Node node : contents.getOrDefault(tree, Set.of())) {
+                    if (!isShown(node)) {
+                        repeated.merge(node, last, Math::max);
+                    }
+                }
+                contents.remove(tree);
+            }
+        }
+    }
+
+    private boolean isShown(Node node) {
+        return kernel.status(node) == TreeNode.Status.IN_DOCUMENT;
     }
 
     @Override
