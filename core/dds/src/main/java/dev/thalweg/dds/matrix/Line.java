@@ -49,11 +49,18 @@ final class Line {
         return copy == null ? this : ((Lines) copy.content()).open(copy.start() + lines.offset(index));
     }
 
+    /** See {@link Lines#originalOf}. */
+    @Nullable
+    Line original(boolean returning) {
+        Run run = lines.originalOf(index, returning);
+        return run != null && run.content() instanceof Lines originals
+                ? originals.open(run.start() + lines.offset(index)) : null;
+    }
+
     /** Called when another user writes to a cell of this line. An undo that copies its original then takes that value. */
     void written(Line crossing) {
-        Run run = lines.returningOriginal(index);
-        if (run != null) {
-            Line line = ((Lines) run.content()).open(run.start() + lines.offset(index));
+        Line line = original(true);
+        if (line != null) {
             line.writtenInCopies = line.writtenInCopies.isEmpty() ? new LinkedHashMap<>() : line.writtenInCopies;
             line.writtenInCopies.put(crossing, this);
         }

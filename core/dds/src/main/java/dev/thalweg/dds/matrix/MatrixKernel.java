@@ -175,7 +175,10 @@ final class MatrixKernel
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
         record(operation, write.row, write.column);
         Cell cell = Cells.open(write.row, write.column);
-        write.replaced = cell.shown();
+        Line previous = operation.fills == null ? null
+                : (operation.fills == rows ? write.row : write.column).original(false);
+        write.replaced = previous == null ? cell.shown() : Cells.shown(
+                operation.fills == rows ? Cells.get(previous, write.column) : Cells.get(write.row, previous));
         write.restores = operation.restored && undoes ? cell.pendingValue(write.value) : operation.restores;
         cell.add(write);
         operation.write = write;
@@ -383,6 +386,12 @@ final class MatrixKernel
         // What takes the place of a copy has its own values, except in lines that only this client knows.
         write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
                 && !crossing.isPending();
+        if (write.done && write.restores != null && !Objects.equals(write.value, write.replaced)) {
+            // The undo has copied an earlier state of the line than the one that stays.
+            write.done = false;
+            write.fills = null;
+            write.yields = true;
+        }
         // The writes of a redo and its undo cancel out with their line, unless they take back one of the user.
         write.done |= write.copies && (write.row.cancelled || write.column.cancelled)
                 && !row.forgotten() && !column.forgotten()
@@ -618,6 +627,8 @@ final class MatrixKernel
         write.deleted &= write.row.isSuperseded() || write.column.isSuperseded();
         write.reference = reference.getAsInt();
         operation.value = write.value;
+        operation.fills = write.fills;
+        operation.yields = write.yields;
         operation.row = row;
         operation.column = column;
         operation.firstWriterWins |= firstWriterWins();

@@ -26,7 +26,7 @@ final class Write {
     boolean copies;
     /** See {@link MatrixOperation#yields}. */
     boolean yields;
-    /** The value that its user has replaced. */
+    /** The value that its user has replaced. If it fills a copy, that of the line before the copy in their chain. */
     @Nullable
     JsonValue replaced;
     /** The concurrent write of another client that it replaces, if it is the oldest one of its cell or yields. */

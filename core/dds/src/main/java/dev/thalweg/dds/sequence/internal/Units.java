@@ -46,12 +46,16 @@ public abstract class Units {
         return false;
     }
 
-    /** Returns the run of which a unit is a copy, if an undo of this client can bring that back; otherwise null. */
-    public final @Nullable Run returningOriginal(int index) {
+    /**
+     * Returns the nearest run of which a unit is a copy, or null.
+     *
+     * @param returning whether only runs count that an undo of this client can bring back
+     */
+    public final @Nullable Run originalOf(int index, boolean returning) {
         Run run = run(index);
         do {
             run = run == null ? null : run.original;
-        } while (run != null && !mayReturn(run));
+        } while (run != null && returning && !mayReturn(run));
         return run;
     }
 

@@ -241,7 +241,8 @@ public final class Editor {
         commit.steps().forEach(step -> writes.put(step.target, step));
         List<Inverse> kept = new ArrayList<>();
         for (Inverse inverse : steps) {
-            if (!(inverse.place() instanceof Slot slot && writes.get(slot) instanceof Step write)) {
+            Step write = writes.get(inverse.place());
+            if (write == null || !(inverse.place() instanceof Slot slot)) {
                 kept.add(inverse);
             } else if (duplicates.overwrites.isUnchanged(current(slot).node, write.node, commit)) {
                 kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
