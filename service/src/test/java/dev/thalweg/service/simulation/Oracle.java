@@ -314,6 +314,12 @@ final class Oracle {
                     .forEach(item -> item.overwrittenAt = number);
             intended.addAll(at(restore.point).changesAndMoves(at(restore.seen)));
             intended.addAll(touched(restore.seen, number, (each, other) -> true));
+            // It also changes the text of each card that it brings back.
+            after.without(before).stream().filter(View.Entry::isCard).map(card -> items.get(card.name()))
+                    .filter(card -> card != null && card.lastPoint >= 0)
+                    .flatMap(card -> at(card.lastPoint).without(after).stream()
+                            .filter(entry -> card.name.equals(entry.parent())))
+                    .forEach(entry -> intended.add(entry.name()));
         }
         Set<String> touched = before.changesAndMoves(after);
         touched.addAll(intended);
