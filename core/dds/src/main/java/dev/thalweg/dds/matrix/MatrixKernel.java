@@ -175,8 +175,9 @@ final class MatrixKernel
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
         record(operation, write.row, write.column);
         Cell cell = Cells.open(write.row, write.column);
-        Line previous = operation.fills == null ? null
+        Line previous = operation.fills == null || operation.restored ? null
                 : (operation.fills == rows ? write.row : write.column).original(false);
+        write.skipsCopy = previous != null && !previous.copied;
         write.replaced = previous == null ? cell.shown() : Cells.shown(
                 operation.fills == rows ? Cells.get(previous, write.column) : Cells.get(write.row, previous));
         write.restores = operation.restored && undoes ? cell.pendingValue(write.value) : operation.restores;
@@ -296,11 +297,11 @@ final class MatrixKernel
         }
         Cell cell = Cells.open(write.row, write.column);
         JsonValue below = ShownValue.of(cell, write.older).value();
-        if (write.fills == null && !Objects.equals(below, write.replaced)) {
-            // The write may also have moved to the cell of another line.
-            write.replaced = below;
+        // The write may have moved to another line. A redo finds its own value there if it has cancelled out with the undo.
+        if (write.fills == null && !Objects.equals(below, write.replaced) && !Objects.equals(below, write.value)) {
             cell.hide(below, write);
         }
+        write.replaced = write.fills == null ? below : write.replaced;
         ShownValue hidden = write.hidden;
         if (hidden == null || !write.yields) {
             return false;
@@ -386,7 +387,7 @@ final class MatrixKernel
         // What takes the place of a copy has its own values, except in lines that only this client knows.
         write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
                 && !crossing.isPending();
-        if (write.done && write.restores != null && !Objects.equals(write.value, write.replaced)) {
+        if (write.done && write.skipsCopy && !Objects.equals(write.value, write.replaced)) {
             // The undo has copied an earlier state of the line than the one that stays.
             write.done = false;
             write.fills = null;

@@ -29,6 +29,8 @@ final class Write {
     /** The value that its user has replaced. If it fills a copy, that of the line before the copy in their chain. */
     @Nullable
     JsonValue replaced;
+    /** Whether it fills a copy from an earlier line of the chain than that one. */
+    boolean skipsCopy;
     /** The concurrent write of another client that it replaces, if it is the oldest one of its cell or yields. */
     @Nullable
     ShownValue hidden;
