@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -78,6 +79,13 @@ public final class Commit {
     Commit(Revision revision, int reference) {
         this.revision = revision;
         this.reference = reference;
+    }
+
+    /** Called when this client makes or restores it, with the state of its channel at that time. */
+    void made(Restores channel, Overwrites overwrites) {
+        undoes = channel.undoes;
+        restores = channel.count();
+        received = overwrites.received;
     }
 
     /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */

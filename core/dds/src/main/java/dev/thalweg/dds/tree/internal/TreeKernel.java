@@ -330,7 +330,7 @@ public final class TreeKernel
         commit.changes = running.finish();
         commit.reverts = running.reverted;
         commit.yields = running.yields;
-        noteUndo(commit);
+        commit.made(host().restores(), duplicates.overwrites);
         if (commit.changes.isEmpty()) {
             return null;
         }
@@ -394,7 +394,7 @@ public final class TreeKernel
         if (operation.has("refreshers")) {
             duplicates.restored();
         }
-        noteUndo(commit);
+        commit.made(host().restores(), duplicates.overwrites);
         addPending(commit);
         host().received();
         return operation;
@@ -727,12 +727,6 @@ public final class TreeKernel
     private TreeOperation encodeAgain(Commit commit) {
         settled = false;
         return encode(commit, ChangeWriter.Purpose.RESUBMISSION);
-    }
-
-    private void noteUndo(Commit commit) {
-        commit.undoes = host().restores().undoes;
-        commit.restores = host().restores().count();
-        commit.received = duplicates.overwrites.received;
     }
 
     private void addPending(Commit commit) {
