@@ -9,6 +9,8 @@ import java.util.List;
 final class StringArrays {
     private static final int MIN_STRINGS = 100;
     private static final String SEPARATOR = "~";
+    /* The characters of one literal. A line can end only between two of them. */
+    private static final int PIECE = 1_800;
 
     private StringArrays() {}
 
@@ -17,8 +19,16 @@ final class StringArrays {
         children.forEach(StringArrays::rewrite);
         if (node.isArrayLit() && children.size() >= MIN_STRINGS
                 && children.stream().allMatch(each -> each.isStringLit() && !each.getString().contains(SEPARATOR))) {
-            Node joined = IR.string(String.join(SEPARATOR, children.stream().map(Node::getString).toList()));
+            String text = String.join(SEPARATOR, children.stream().map(Node::getString).toList());
+            Node joined = piece(text, 0);
+            for (int start = PIECE; start < text.length(); start += PIECE) {
+                joined = IR.add(joined, piece(text, start));
+            }
             node.replaceWith(IR.call(IR.getprop(joined, "split"), IR.string(SEPARATOR)).srcrefTree(node));
         }
+    }
+
+    private static Node piece(String text, int start) {
+        return IR.string(text.substring(start, Math.min(text.length(), start + PIECE)));
     }
 }
