@@ -75,10 +75,13 @@ final class Duplicates {
             arrived.removeIf(node -> !isNeeded() || !node.exists());
             origins.keySet().removeIf(cell -> !isNeeded() || Node.isGone(cell));
             revived.removeIf(node -> !isNeeded() || !node.exists());
-            overwrites.editedAt.keySet().removeIf(node -> !isNeeded() || node.climb(null, false) instanceof Node top
-                    && top != forest.top && !top.exists());
+            overwrites.editedAt.keySet().removeIf(node -> !isNeeded() || isFreed(node.climb(null, false)));
             survivors = size();
         }
+    }
+
+    private boolean isFreed(@Nullable Node top) {
+        return top != null && top != forest.top && !top.exists();
     }
 
     private int size() {
