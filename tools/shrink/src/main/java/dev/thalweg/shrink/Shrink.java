@@ -132,7 +132,7 @@ final class Shrink {
         options.setComputeFunctionSideEffects(true);
         options.setOptimizeCalls(true);
         // Node.js prints the complete source line when an error is thrown, but each line break costs two bytes with gzip.
-        options.setLineLengthThreshold(5_000);
+        options.setLineLengthThreshold(9_000);
         options.setSourceMapOutputPath("map");
         options.setSourceMapFormat(SourceMap.Format.V3);
         options.setResolveSourceMapAnnotations(true);

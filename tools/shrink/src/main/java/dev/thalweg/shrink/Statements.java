@@ -3,7 +3,7 @@ package dev.thalweg.shrink;
 import com.google.javascript.rhino.IR;
 import com.google.javascript.rhino.Node;
 
-/** Joins consecutive expression statements with commas. */
+/** Joins consecutive expression statements with commas, and to the condition of an {@code if} that follows them. */
 /* The Closure Compiler does so only where it saves braces, but one form compresses better than two. */
 final class Statements {
     /* Each comma makes the syntax tree one level deeper, also in the tools that read the program. */
@@ -21,6 +21,10 @@ final class Statements {
                 previous.addChildToBack(
                         IR.comma(Trees.first(previous).detach(), Trees.first(child).detach()).srcref(previous));
                 child.detach();
+            } else if (node.isBlock() && child.isIf() && previous != null && previous.isExprResult()) {
+                child.addChildToFront(
+                        IR.comma(Trees.first(previous).detach(), Trees.first(child).detach()).srcref(previous));
+                previous.detach();
             }
         }
     }

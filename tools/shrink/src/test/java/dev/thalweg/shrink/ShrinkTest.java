@@ -100,6 +100,17 @@ class ShrinkTest {
     }
 
     @Test
+    void joinsExpressionsToTheNextCondition() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = x => { x.lock(); x.open(); if (x.empty()) throw x; x.close(); };
+                export { a_all as all };
+                """);
+
+        assertThat(small).contains("if(a.lock(),a.open(),a.empty())throw a;a.close()");
+    }
+
+    @Test
     void writesConstantsLast() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
