@@ -111,6 +111,6 @@ final class PendingUndos {
     }
 
     private boolean isNeedless(Undo undo) {
-        return undo.withdrawn || undo.repeated || restores.haveReverted(undo.target(), undo.count);
+        return undo.withdrawn || undo.repeated || restores.anyHasReverted(undo.reverted, undo.undoes, undo.count);
     }
 }

@@ -59,6 +59,15 @@ public final class Undoable {
         return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : Integer.MAX_VALUE;
     }
 
+    /** Returns whether a restore has changed the effect of the first edit. Reverting an edit and its undo does not. */
+    boolean isRevertedBy(Restore other) {
+        boolean odd = false;
+        for (Undoable edit = this; edit != null; edit = edit.reverted) {
+            odd ^= (edit.sequenceNumber != Integer.MAX_VALUE || edit.reverted == null) && other.reverts(edit.start());
+        }
+        return odd;
+    }
+
     /** Called when the edit has been made, if it undoes or redoes another one. */
     public void reverts(Undoable reverted) {
         this.reverted = reverted;
