@@ -4,7 +4,9 @@ import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -198,15 +200,26 @@ final class StoredCopy {
         return removed > 0;
     }
 
-    /** Returns the number of edits that will not be sent. */
-    int leftOut() {
-        int count = unsent.size();
+    /** Returns for each edit that will not be sent the id of its batch, or null if it has left that. */
+    List<@Nullable String> leftOut() {
+        List<@Nullable String> ids = new ArrayList<>();
+        unsent.forEach(edit -> ids.add(null));
         for (StoredBatch batch : batches) {
             for (StoredOperation operation : batch.operations) {
-                count += operation.kind == StoredOperation.WITHHELD && !operation.automatic ? 1 : 0;
+                if (operation.kind == StoredOperation.WITHHELD && !operation.automatic) {
+                    ids.add(batch.id);
+                }
             }
         }
-        return count;
+        return ids;
+    }
+
+    /** Returns whether it leaves out an edit since a result of {@link #leftOut}. Others may have been sequenced instead. */
+    boolean leavesOutMoreThan(List<@Nullable String> before) {
+        List<@Nullable String> now = leftOut();
+        Set<@Nullable String> known = new HashSet<>(before);
+        known.add(null);
+        return now.size() > before.size() || !known.containsAll(now);
     }
 
     /** Returns a copy of the summary, the batches, and the messages up to a sequence number. */

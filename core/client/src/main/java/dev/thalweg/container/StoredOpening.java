@@ -280,10 +280,10 @@ final class StoredOpening {
     @Nullable
     Replay replay(StoredCopy copy) {
         StoredCopy before = copy.atLastEdit();
-        int leftOut = copy.leftOut();
+        List<@Nullable String> leftOut = copy.leftOut();
         try {
             Replay replay = new Replay(services, documentId, schema, copy);
-            if (copy.leftOut() > leftOut) {
+            if (copy.leavesOutMoreThan(leftOut)) {
                 copy.keep(before);
             }
             return replay;
@@ -296,12 +296,12 @@ final class StoredOpening {
 
     private static boolean merge(Replay replay, StoredCopy copy, StoredCopy other) {
         StoredCopy before = other.atLastEdit();
-        int leftOut = other.leftOut();
+        List<@Nullable String> leftOut = other.leftOut();
         try {
             replay.merge(other);
             other.kept.forEach(copy::keep);
             copy.addReturnedOf(other);
-            if (other.leftOut() > leftOut) {
+            if (other.leavesOutMoreThan(leftOut)) {
                 copy.keep(before);
             }
             return true;
