@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the pending commits that put content into nodes which another client has removed, or has moved into a node that
@@ -165,6 +166,13 @@ final class Removals implements DeletingKernel {
             moved.addAll(movedIntoPendingRemoval(timeline.get(i)));
             moved.addAll(movedIntoRemoved(timeline.get(i)));
         }
+        // A pending move can bring a node back, but goes to a copy of it that arrives first.
+        Set<Node> removed = new HashSet<>();
+        for (Node owner : written()) {
+            if (isRemovedBy(removing, owner.climb(null, false))) {
+                removed.add(owner);
+            }
+        }
         for (ChannelOperation operation : pending) {
             // The receiver may have made the forest show another view.
             kernel.settle();
@@ -174,8 +182,8 @@ final class Removals implements DeletingKernel {
                 Node node = step.node;
                 Node top = target == null || node == null || target.node != node ? null
                         : target.owner.climb(null, false);
-                if (node != null && top != null && top.name != null
-                        && (removing.contains(top.name.revision) || isInside(node, moved))) {
+                if (node != null && target != null && top != null && (top.name == null ? removed.contains(target.owner)
+                        : isRemovedBy(removing, top) || isInside(node, moved))) {
                     lost.add(node);
                 }
             }
@@ -183,6 +191,10 @@ final class Removals implements DeletingKernel {
                 found.accept(operation, () -> isAnyMissing(lost));
             }
         }
+    }
+
+    private static boolean isRemovedBy(Set<Revision> revisions, @Nullable Node top) {
+        return top != null && top.name != null && revisions.contains(top.name.revision);
     }
 
     @Override
