@@ -226,6 +226,9 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             note(checks.thrown(e));
         }
         note(checks.after(operation));
+        if (applying != null) {
+            note(copies.checkApplied(operation));
+        }
         for (Observer observer : observers) {
             observer.after(operation);
         }
@@ -341,6 +344,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             if (open || chunks.left(clientId) > 0) {
                 throw new ProtocolException("the batch is incomplete");
             }
+            problem = worse(problem, copies.checkCells(operations, messages.get(0).referenceSequenceNumber()));
         }
 
         private MessageDecoder.Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks)

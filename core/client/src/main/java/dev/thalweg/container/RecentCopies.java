@@ -6,6 +6,7 @@ import dev.thalweg.container.internal.Replica.Problem;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonArray;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the operations of undos and restores that may bring back what is back already, because their author has not seen
- * the undo or restore of another client, or that may miss an edit of the original, and the edits that miss a copy. The
- * author can tell when it has caught up.
+ * the undo or restore of another client, or that may miss an edit of the original or overwrite one, and the edits that
+ * miss a copy. The author can tell when it has caught up.
  */
 final class RecentCopies {
     private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Rebasing.OUTDATED);
@@ -28,10 +29,12 @@ final class RecentCopies {
     /**
      * @param removal the latest removal that it names, or 0
      * @param key     the key that it writes in a map, or null
+     * @param removes whether it removes elements in a tree
      */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
-            int removal, boolean isCopy, @Nullable JsonValue key) {}
+            int removal, boolean isCopy, @Nullable JsonValue key, boolean removes) {}
 
+    private final RecentCells cells = new RecentCells();
     private final Container container;
     private final int loadedAt;
     /* Those after the minimum sequence number, oldest first. */
@@ -55,13 +58,16 @@ final class RecentCopies {
                 copies.removeFirst();
             }
         }
+        cells.applied(operation, context.referenceSequenceNumber(), context.minimumSequenceNumber());
         String path = operation.path();
-        List<Original> names = names(operation.edit());
+        JsonObject contents = operation.edit();
+        List<Original> names = names(contents);
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
                 overtaken ? 0 : context.referenceSequenceNumber(),
                 bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
                 restoresTree(operation) ? Integer.MAX_VALUE : removal(names),
-                !names.isEmpty() && names.stream().anyMatch(Original::isCopy), key(operation));
+                !names.isEmpty() && names.stream().anyMatch(Original::isCopy), key(operation),
+                contents != null && has(contents.get("changeset"), "remove"));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
             if (edit.removal > 0) {
@@ -78,8 +84,8 @@ final class RecentCopies {
             return null;
         }
         // A client that has not seen a removal may have edited or removed the same units.
-        int removal = removal(names);
         String path = operation.path();
+        int removal = restoresTree(operation) ? lastRemoval(path) : removal(names);
         JsonValue key = restores(operation) ? null : key(operation);
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
@@ -94,6 +100,23 @@ final class RecentCopies {
             }
         }
         return missesSummarized(operation, reference) ? OUTDATED : null;
+    }
+
+    /** Returns the same for the writes of a batch to cells. */
+    @Nullable
+    Problem checkCells(List<Operation> batch, int reference) {
+        return !batch.isEmpty() && cells.mayOverwrite(batch, reference, missesSummarized(batch.get(0), reference))
+                ? OUTDATED : null;
+    }
+
+    /** Returns the same for an operation that has just been applied, because only then does a tree know its fields. */
+    @Nullable
+    Problem checkApplied(Operation operation) {
+        JsonObject edit = operation.edit();
+        String path = edit != null && edit.has(Restores.YIELDS) ? operation.path() : null;
+        Channel channel = path == null ? null : container.stores.resolve(path);
+        DeletingKernel kernel = channel == null ? null : ChannelDriver.deleting(channel.object());
+        return kernel != null && kernel.hasOverwritten() ? OUTDATED : null;
     }
 
     /* A summary does not tell which edits were undos. */
@@ -116,6 +139,12 @@ final class RecentCopies {
         String path = missesSummarized(operation, reference) ? operation.path() : null;
         Channel channel = path == null ? null : container.stores.resolve(path);
         return channel != null && ChannelDriver.positional(channel.object()) != null;
+    }
+
+    /* Only an overtaken edit can lack a removal before the minimum sequence number. */
+    private int lastRemoval(@Nullable String path) {
+        return edits.stream().filter(edit -> edit.removes && edit.path.equals(path)).mapToInt(Edit::sequenceNumber)
+                .max().orElse(1);
     }
 
     /* A removal that was pending comes after all reference sequence numbers that matter. */

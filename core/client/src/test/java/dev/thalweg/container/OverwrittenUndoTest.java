@@ -16,6 +16,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,6 +157,49 @@ class OverwrittenUndoTest {
         reconnect();
 
         assertSettlesAs("theirs", "first");
+    }
+
+    @Test
+    void keepsAFieldThatIsWrittenWhileItIsOnItsWay() {
+        write(own, "mine", "mine");
+        get(other, SharedTree.TYPE).root().set("f0", TreeContent.of("theirs"));
+
+        assertThat(undoConcurrently()).isTrue();
+        assertThat(get(other, SharedTree.TYPE).root().value("f0")).isEqualTo(JsonValue.of("theirs"));
+        assertThat(get(other, SharedTree.TYPE).root().value("f1")).isEqualTo(JsonValue.of("first"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void keepsACellThatIsWrittenWhileItIsOnItsWay(int newRows) {
+        write(own, "mine", "mine");
+        get(other, SharedMatrix.TYPE).insertRows(0, newRows);
+        get(other, SharedMatrix.TYPE).setCell(newRows, 0, JsonValue.of("theirs"));
+
+        assertThat(undoConcurrently()).isTrue();
+        assertThat(get(other, SharedMatrix.TYPE).getCell(newRows, 0)).isEqualTo(JsonValue.of("theirs"));
+        assertThat(get(other, SharedMatrix.TYPE).getCell(newRows, 1)).isEqualTo(JsonValue.of("first"));
+    }
+
+    @Test
+    void doesNotWaitForWritesToOtherFieldsAndCells() {
+        write(own, "mine");
+        get(other, SharedTree.TYPE).root().set("f1", TreeContent.of("theirs"));
+        get(other, SharedMatrix.TYPE).setCell(0, 1, JsonValue.of("theirs"));
+
+        assertThat(undoConcurrently()).isFalse();
+        assertSettlesAs("first", "theirs");
+    }
+
+    /* Sends an undo directly after the other user's edits, and returns whether the service has deferred it. */
+    private boolean undoConcurrently() {
+        List<ContainerEvent> events = new ArrayList<>();
+        own.subscribe(events::add);
+        other.flush();
+        undo.undoOperation();
+        own.flush();
+        rig.service.advance(20_000);
+        return events.stream().anyMatch(ContainerEvent.Nacked.class::isInstance);
     }
 
     @Test

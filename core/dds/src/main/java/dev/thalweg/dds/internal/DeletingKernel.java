@@ -35,4 +35,9 @@ public interface DeletingKernel {
     default boolean lacksPlace(ChannelOperation operation) {
         return false;
     }
+
+    /** Returns whether the last operation is known to have replaced a value with an edit that its author had not seen. */
+    default boolean hasOverwritten() {
+        return false;
+    }
 }

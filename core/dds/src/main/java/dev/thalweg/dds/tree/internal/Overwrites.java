@@ -1,6 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,13 +32,36 @@ final class Overwrites {
     void received(Commit commit) {
         received++;
         for (Step step : commit.steps()) {
-            Place place = step.target != null || step.node == null ? step.target : step.node.place;
+            Place place = placeOf(step);
             Node node = place == null ? null : place.owner;
             // Concurrent moves can put a node into itself.
             for (; node != null && editedAt.getOrDefault(node, 0) < received; node = node.above()) {
                 editedAt.put(node, received);
             }
         }
+    }
+
+    private static @Nullable Place placeOf(Step step) {
+        return step.target != null || step.node == null ? step.target : step.node.place;
+    }
+
+    /** Returns whether the last commit of the trunk sets a slot in or below which a concurrent one has edited. */
+    static boolean byLastCommit(Timeline timeline) {
+        Commit last = timeline.get(timeline.end() - 1);
+        Set<@Nullable Place> written = new HashSet<>();
+        last.steps().stream().filter(step -> step.kind == Step.SET).forEach(step -> written.add(step.target));
+        Set<Place> visited = new HashSet<>();
+        for (int i = timeline.after(last.reference); i < timeline.end() && !written.isEmpty(); i++) {
+            Commit other = timeline.get(i);
+            for (Step step : other.revision.session == last.revision.session ? List.<Step>of() : other.steps()) {
+                for (Place place = placeOf(step); place != null && visited.add(place); place = place.owner.place) {
+                    if (written.contains(place)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns whether the content of a slot is still what a commit has seen there. */

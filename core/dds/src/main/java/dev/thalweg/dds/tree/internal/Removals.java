@@ -56,6 +56,11 @@ final class Removals implements DeletingKernel {
                 || hasWrittenNode(placed) && !movedIntoRemoved(commit).isEmpty();
     }
 
+    @Override
+    public boolean hasOverwritten() {
+        return timeline.end() > timeline.start() && Overwrites.byLastCommit(timeline);
+    }
+
     /** Returns the nodes that a commit of the trunk has put below a node that a pending commit removes. */
     List<Node> movedIntoPendingRemoval(Commit commit) {
         List<Node> moved = new ArrayList<>(0);
