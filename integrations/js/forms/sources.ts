@@ -7,6 +7,7 @@ import type { SharedString } from "../thalweg-string.js";
 import type { Format, FormOptions, FormValue } from "./options.js";
 
 const PLACE = Symbol.for("thalweg.place");
+const CREATES = Symbol.for("thalweg.creates");
 const LEAF = "com.fluidframework.leaf.";
 
 interface Schema {
@@ -20,6 +21,8 @@ interface Schema {
 
 interface Node {
     [PLACE](): { readonly parent?: Node; readonly key?: string | number; readonly tree?: string };
+    /** Sets whether the fields of the next new object go to the one that another user has created concurrently. */
+    [CREATES](next?: true): void;
     [field: string]: unknown;
 }
 
@@ -135,7 +138,12 @@ function missingSlot(node: Node, prefix: string, name: string, format: Format | 
         set(value, entered) {
             // The objects on the way to this field are needed even if they are optional.
             const given: Entered = (each) => (each === full || each.endsWith(".") && full.startsWith(each) ? { value } : entered?.(each));
-            node[key] = contentOf(outer!, `${prefix}${key}.`, given);
+            node[CREATES](true);
+            try {
+                node[key] = contentOf(outer!, `${prefix}${key}.`, given);
+            } finally {
+                node[CREATES]();
+            }
         },
     };
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.tree.TreeNode;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
@@ -15,7 +16,8 @@ import org.teavm.jso.core.JSNumber;
 final class TreeClasses {
     private static final JSObject ITEM = symbol();
     private static final JSObject OBJECT = nodePrototype(
-            (self, event, listener, c, d) -> self(self).on(event, listener), self -> place(self(self)));
+            (self, event, listener, c, d) -> self(self).on(event, listener), self -> place(self(self)),
+            (self, next) -> creates(self(self).node(), next));
     private static final JSObject ARRAY = arrayPrototype();
     private static final JSObject MAP = mapPrototype();
     private static final JSObject TRAPS = traps(self -> self(self).size(), (self, index) -> self(self).get(index),
@@ -138,6 +140,13 @@ final class TreeClasses {
         return place;
     }
 
+    /* For forms; see Restores.creates. */
+    private static void creates(@Nullable TreeNode node, JSObject next) {
+        if (node != null) {
+            ChannelDriver.restores(node.tree()).creates = !Js.absent(next);
+        }
+    }
+
     private static JSObject arrayPrototype() {
         JSObject array = readingArray(OBJECT, self -> self(self).elements());
         variadic(array, "insertAt", 1, (self, values, at, c, d) -> self(self).insert(index(at), values));
@@ -243,7 +252,7 @@ final class TreeClasses {
      * patch into the previous value, which would edit that node, unless it has toJSON. MobX replaces an array by a copy unless
      * it seems to be one of its own objects.
      */
-    @JSBody(params = {"on", "place"}, script = """
+    @JSBody(params = {"on", "place", "creates"}, script = """
             var prototype = Object.create(Object.prototype, {
               __v_skip: { value: true, writable: true },
               isMobXAtom: { get: function() { return Array.isArray(this); } },
@@ -251,8 +260,9 @@ final class TreeClasses {
             });
             prototype[Symbol['for']('thalweg.place')] = function() { return place(this); };
             prototype[Symbol['for']('thalweg.on')] = function(event, listener) { return on(this, event, listener); };
+            prototype[Symbol['for']('thalweg.creates')] = function(next) { creates(this, next); };
             return prototype;""")
-    private static native JSObject nodePrototype(Method on, Getter place);
+    private static native JSObject nodePrototype(Method on, Getter place, Setter creates);
 
     @JSBody(params = {"prototype", "name", "body"}, script = """
             Object.defineProperty(prototype, name, { writable: true,

@@ -72,9 +72,11 @@ class FormsIT {
 
     record Address(String city) {}
 
+    record Contact(String name, String phone, Optional<String> mail) {}
+
     record Order(String title, Optional<BigDecimal> budget, Optional<LocalDate> due, boolean urgent, Priority priority,
             Payment payment, Handle notes, List<Line> lines, List<Payment> accepted, Optional<Instant> call,
-            Address address) {}
+            Address address, Optional<Contact> contact) {}
 
     record Parts(TypedTree<Order> order, SharedMap extras, DocumentObjects objects) {}
 
@@ -143,7 +145,7 @@ class FormsIT {
             notes.insertText(0, "ring\r\nfirst");
             parts.order().initialize(new Order("Tools", Optional.empty(), Optional.empty(), false, Priority.LOW,
                     Payment.CARD, parts.objects().handle(notes), List.of(new Line(null, "saw", 1)), List.of(),
-                    Optional.empty(), new Address("Ulm")));
+                    Optional.empty(), new Address("Ulm"), Optional.empty()));
         }).join();
         SENT.clear();
     }
@@ -657,6 +659,34 @@ class FormsIT {
         assertThat(ada.locator("[aria-invalid]")).hasCount(2);
         assertEquals(List.of(" ", 1), ada.evaluate("[order.title, order.lines[0].count]"));
         assertEquals(2, browser.console().stream().filter(line -> line.contains("does not save")).count());
+    }
+
+    @Test
+    void twoUsersBeginTheSameOptionalObject() throws IOException {
+        String controls = """
+                () => document.forms[0].insertAdjacentHTML("beforeend",
+                    `<input name="contact.name"> <input name="contact.phone"> <input name="contact.mail">`)""";
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(controls));
+        bob.evaluate("container.disconnect()");
+        enter(control(ada, "contact.name"), "Depot");
+        awaitStored(order -> order.contact().map(Contact::name), Optional.of("Depot"));
+        enter(control(bob, "contact.phone"), "0731");
+        control(bob, "title").selectText();
+        bob.keyboard().press("Control+c");
+        control(bob, "contact.mail").press("Control+v");
+        bob.keyboard().type("@example");
+        bob.evaluate("container.connect()");
+        assertThat(control(bob, "contact.name")).hasValue("Depot");
+        bob.keyboard().type(".org\n");
+        awaitStored(Order::contact, Optional.of(new Contact("Depot", "0731", Optional.of("Tools@example.org"))));
+
+        ada.reload();
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.evaluate(controls);
+        assertThat(control(ada, "contact.name")).hasValue("Depot");
+        assertThat(control(ada, "contact.phone")).hasValue("0731");
     }
 
     @ParameterizedTest

@@ -47,6 +47,11 @@ public final class Restores {
     public boolean yields;
     /** Set when it does keep one. */
     public boolean yielded;
+    /**
+     * Whether the next edit of a tree creates an object only to hold its fields. They go to the object of the same type that
+     * another client has created there first.
+     */
+    public boolean creates;
     /** The increment that is being undone or redone, unless the undo comes from a store. */
     public @Nullable Undoable reverted;
     /** Whether the edit that is being submitted is an undo from the own stack of an editor. It is no step of the document. */

@@ -59,7 +59,7 @@ public final class Commit {
     /** If it is an undo or a redo of this client: {@code Restores.undoes} and {@code Restores.count} at that time. */
     int undoes;
     int restores;
-    /** Whether it is an undo or a redo that keeps the values which others have written since. */
+    /** Whether it keeps the values which others have written since: as an undo or a redo, or see {@link Restores#creates}. */
     boolean yields;
     /** The number of commits that this client had received when it made this one. */
     int received;
@@ -86,6 +86,11 @@ public final class Commit {
         undoes = channel.undoes;
         restores = channel.count();
         received = overwrites.received;
+        // An upgrade of the schema can come first.
+        if (channel.creates && revertible()) {
+            channel.creates = false;
+            yields = true;
+        }
     }
 
     /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */

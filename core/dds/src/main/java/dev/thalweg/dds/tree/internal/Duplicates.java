@@ -242,7 +242,8 @@ final class Duplicates {
         return value == null ? "" : value.toJson() + node.type();
     }
 
-    private @Nullable String identifierKey(Node node) {
+    @Nullable
+    String identifierKey(Node node) {
         if (forest.schemaOf(node.type()) instanceof NodeSchema.ObjectNode object) {
             for (Map.Entry<String, FieldSchema> field : object.fields().entrySet()) {
                 if (field.getValue().kind() == FieldSchema.Kind.IDENTIFIER) {

@@ -98,7 +98,7 @@ final class Overwrites {
                     if (written == null || !written.conflicts) {
                         continue;
                     }
-                    boolean yields = commit.yields && !edited.contains(step.node);
+                    boolean yields = commit.yields && commit.undoes > 0 && !edited.contains(step.node);
                     if (yields && written.intact && (!written.sent || commit.undoesSequenced())) {
                         change.steps.remove(i);
                         written.assumed = step.node;

@@ -1,0 +1,215 @@
+package dev.thalweg.container;
+
+import static dev.thalweg.container.MarkedEdit.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.container.Device.Program;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.schema.DataTypes;
+import dev.thalweg.undo.UndoRedoStackManager;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two users begin the same optional object of a form. It gets the fields of both. */
+@ParameterizedClass
+@EnumSource
+class CreatedObjectTest {
+    enum Concurrency { ONLINE, OFFLINE, REOPENED }
+
+    private static final FieldSchema TEXT = FieldSchema.required(TreeSchema.STRING);
+    private static final TreeSchema SCHEMA = new TreeSchema(FieldSchema.required("form"), Map.of(
+            "form", new NodeSchema.ObjectNode(Map.of("address", FieldSchema.optional("address"))),
+            "address", new NodeSchema.ObjectNode(Map.of("id",
+                    new FieldSchema(FieldSchema.Kind.IDENTIFIER, List.of(TreeSchema.STRING)), "street", TEXT, "city",
+                    TEXT, "tags", FieldSchema.required("tags"), "contact", FieldSchema.optional("contact"))),
+            "contact", new NodeSchema.ObjectNode(Map.of("name", TEXT, "phone", TEXT)),
+            "tags", new NodeSchema.ArrayNode(List.of(TreeSchema.STRING))));
+
+    private final Rig rig = new Rig(MarkedEdit.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new)).checked();
+    private final RejectingFront front = new RejectingFront(rig);
+    private final Device device = new Device(rig, MarkedEdit.SCHEMA);
+    private final Program program = device.open(true);
+    private final Container other = rig.join().container;
+    private Container own = program.container();
+
+    @Parameter
+    Concurrency concurrency;
+
+    @BeforeEach
+    void begin() {
+        get(own, SharedTree.TYPE).initialize(SCHEMA, new TreeContent.Fields("form", Map.of()));
+        rig.service.advance(20_000);
+        if (concurrency != Concurrency.ONLINE) {
+            own.disconnect();
+        }
+    }
+
+    private static TreeContent newAddress(String street, String city, TreeContent contact, String... tags) {
+        Map<String, TreeContent> fields = new HashMap<>(Map.of("street", TreeContent.of(street), "city",
+                TreeContent.of(city), "tags",
+                new TreeContent.Elements("tags", List.of(tags).stream().<TreeContent>map(TreeContent::of).toList())));
+        if (contact != null) {
+            fields.put("contact", contact);
+        }
+        return new TreeContent.Fields("address", fields);
+    }
+
+    private static TreeContent newContact(String name, String phone) {
+        return new TreeContent.Fields("contact", Map.of("name", TreeContent.of(name), "phone", TreeContent.of(phone)));
+    }
+
+    private static TreeNode form(Container container) {
+        return get(container, SharedTree.TYPE).root();
+    }
+
+    private static TreeNode address(Container container) {
+        return form(container).get("address");
+    }
+
+    private static void create(Container container, TreeNode parent, String key, TreeContent content) {
+        ChannelDriver.restores(parent.tree()).creates = true;
+        parent.set(key, content);
+        container.flush();
+    }
+
+    private static void create(Container container, TreeContent address) {
+        create(container, form(container), "address", address);
+    }
+
+    private void reconnect() {
+        rig.service.advance(20_000);
+        if (concurrency == Concurrency.REOPENED) {
+            program.kill();
+            own = device.open(true).container();
+        }
+        own.connect();
+    }
+
+    /* The values in the order of their keys, without the identifier. */
+    private void assertSettlesAs(String values) {
+        rig.service.advance(20_000);
+        assertThat(own.dirty()).isFalse();
+        assertThat(get(own, SharedTree.TYPE).snapshot()).isEqualTo(get(other, SharedTree.TYPE).snapshot());
+        assertThat(values(address(other))).isEqualTo(values);
+    }
+
+    private static String values(TreeNode node) {
+        return node.kind() == TreeNode.Kind.LEAF ? node.value().toJson().replace("\"", "")
+                : node.children().stream().filter(child -> !"id".equals(child.key())).map(CreatedObjectTest::values)
+                        .toList().toString();
+    }
+
+    @Test
+    void hasTheFieldsOfBothAndTheFirstIdentifier() {
+        create(other, newAddress("", "Ulm", null));
+        JsonValue id = address(other).value("id");
+        create(own, newAddress("Ring 1", "", null));
+        reconnect();
+
+        assertSettlesAs("[Ulm, Ring 1, []]");
+        assertThat(address(own).value("id")).isEqualTo(id);
+    }
+
+    @Test
+    void getsTheLaterEditsOfBoth() {
+        create(other, newAddress("", "Ulm", null, "theirs"));
+        address(other).set("contact", newContact("Bob", ""));
+        other.flush();
+        create(own, newAddress("Ring", "", null));
+        address(own).set("street", TreeContent.of("Ring 2"));
+        address(own).get("tags").insert(0, List.of(TreeContent.of("mine")));
+        create(own, address(own), "contact", newContact("", "123"));
+        address(own).get("contact").set("phone", TreeContent.of("1234"));
+        reconnect();
+
+        assertSettlesAs("[Ulm, [Bob, 1234], Ring 2, [mine, theirs]]");
+    }
+
+    @Test
+    void mergesOrMovesInnerNodes() {
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("", "", newContact("Ada", ""), "mine"));
+        address(own).get("contact").set("phone", TreeContent.of("123"));
+        address(own).get("tags").insert(1, List.of(TreeContent.of("more")));
+        reconnect();
+
+        assertSettlesAs("[Ulm, [Ada, 123], , [mine, more]]");
+    }
+
+    @Test
+    void keepsTheOtherFieldsIfTheCreationIsUndoneLater() {
+        UndoRedoStackManager undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("Ring 1", "", null));
+        rig.service.advance(20_000);
+        own.connect();
+        rig.service.advance(20_000);
+
+        undo.undoOperation();
+        assertSettlesAs("[Ulm, , []]");
+        undo.redoOperation();
+        assertSettlesAs("[Ulm, Ring 1, []]");
+    }
+
+    @Test
+    void followsAnUndoOfALaterEdit() {
+        UndoRedoStackManager undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("Ring 1", "", null));
+        for (String key : List.of("street", "city")) {
+            rig.service.advance(1);
+            address(own).set(key, TreeContent.of("wrong"));
+            undo.undoOperation();
+        }
+        reconnect();
+
+        assertSettlesAs("[Ulm, Ring 1, []]");
+    }
+
+    @Test
+    void leavesTheOtherObjectIfTheCreationWasUndone() {
+        UndoRedoStackManager undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("Ring 1", "", null));
+        undo.undoOperation();
+        reconnect();
+
+        assertSettlesAs("[Ulm, , []]");
+    }
+
+    @Test
+    void leavesTheOtherObjectIfTheCreationIsRejected() {
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("forbidden", "", null));
+        reconnect();
+
+        assertSettlesAs("[Ulm, , []]");
+        assertThat(front.rejections).isOne();
+    }
+
+    @Test
+    void isReplacedByAnOrdinaryWrite() {
+        create(other, newAddress("", "Ulm", null));
+        form(own).set("address", newAddress("Ring 1", "", null));
+        reconnect();
+
+        assertSettlesAs("[, Ring 1, []]");
+    }
+}
