@@ -119,9 +119,9 @@ final class Intents {
         for (Change change : changes) {
             for (View.Entry entry : change.after.without(change.before)) {
                 Oracle.Item item = oracle.item(entry.name());
-                if (item != null && !work.has(item.name)) {
-                    item.dropped |= changes.stream().anyMatch(other -> other.tab != change.tab
-                            && other.writes.contains(entry.place()));
+                if (item != null && !work.has(item.name) && changes.stream()
+                        .anyMatch(other -> other.tab != change.tab && other.writes.contains(entry.place()))) {
+                    item.missing = Excuse.LATER_WRITE;
                 }
             }
         }

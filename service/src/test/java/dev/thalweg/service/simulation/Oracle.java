@@ -65,8 +65,10 @@ final class Oracle {
         final Set<String> places = new HashSet<>();
         /** Whether its program has ended before the item was stored anywhere, or its upload has not succeeded. */
         boolean abandoned;
-        /** Whether its owner has rolled it back, or overwritten it in another tab. */
+        /** Whether its owner has rolled it back. */
         boolean dropped;
+        /** Why it may never arrive, or null. */
+        Excuse missing;
         /** The pages of its owner that have removed it. */
         final Set<Tab> droppedIn = new HashSet<>();
         /** Whether the service's document has ever had it. */
@@ -102,7 +104,7 @@ final class Oracle {
 
     final SuggestionOracle suggestions = new SuggestionOracle(this);
     final Kept kept = new Kept(this);
-    final Order order = new Order();
+    final Order order = new Order(excuse -> excuse(excuse, true, NOTHING_STRAYS, () -> "two items have changed sides"));
     final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
     /** The reasons with which users have got work back. */
     final Set<String> reasons = new HashSet<>();
@@ -246,6 +248,13 @@ final class Oracle {
                                 .anyMatch(place -> place.startsWith("r")
                                         && !Collections.disjoint(List.of(place.split("/")), change.removes)))
                 .forEach(item -> item.droppedIn.add(change.tab));
+        // A page can show a card twice, and its user can write to the same field of both.
+        for (View.Entry entry : change.reverts ? List.<View.Entry>of() : change.before.entries) {
+            if (change.writes.contains(entry.place()) && change.after.has(entry.name())
+                    && !Collections.disjoint(entry.owners(), change.before.doubled)) {
+                items.get(entry.name()).missing = Excuse.LATER_WRITE;
+            }
+        }
         for (String name : change.adds) {
             require(!change.reverts || !isForbidden(name) || !change.after.has(name)
                     || !change.tab.intents.rejected.contains(name) || change.tab.isOutdated() || change.tab.isDraft,
@@ -325,7 +334,11 @@ final class Oracle {
         touched.addAll(intended);
         operations.put(number, new Operation(author, touched));
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
-        require(after.unnamedLines <= clearedLines.size(), NOTHING_VANISHES, () -> "a line has lost its first cell");
+        if (after.unnamedLines > before.unnamedLines) {
+            excuse(Excuse.EMPTY_LINE,
+                    after.unnamedLines - before.unnamedLines <= touched.stream().filter(clearedLines::contains).count(),
+                    NOTHING_VANISHES, () -> "a line has lost its first cell");
+        }
         after.texts.forEach((card, text) -> items.get(card).text = text);
         if (before.entries.equals(after.entries)) {
             return null;
@@ -418,9 +431,7 @@ final class Oracle {
                 boolean undone = writers.stream().allMatch(each -> each.reverts && !each.redoes)
                         && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen;
                 if (undone && !View.isKey(entry.place())) {
-                    // In a field or a cell, an undo that is on its way competes like any write.
-                    require(item.arrivedAt > author.since() || !after.hasPlace(entry.place()), NOTHING_VANISHES,
-                            () -> "a resubmitted undo has overwritten " + entry);
+                    require(!after.hasPlace(entry.place()), NOTHING_VANISHES, () -> "an undo has overwritten " + entry);
                 } else if (undone) {
                     // Of several pending undos, only the last one is corrected.
                     require(writers.size() > 1, NOTHING_VANISHES,
@@ -460,7 +471,7 @@ final class Oracle {
                 // It has reverted what was stored in the removed card, and was about to return with a move or undo.
                 touched(author.restore().point, author.restore().seen, (each, other) -> true).stream().map(items::get)
                         .filter(inner -> inner != null && item.name.equals(inner.movedWith))
-                        .forEach(inner -> inner.dropped = true);
+                        .forEach(inner -> inner.missing = Excuse.REVERTED);
             }
             if (author.restore() != null) {
                 order.returned.add(item.name);
@@ -546,6 +557,8 @@ final class Oracle {
                 report(new Violation(NOTHING_STRAYS, message.get()));
             } else if (latest().has(block.name) && order.swapped.add(entry.name()) && !block.divided) {
                 excuse(Excuse.REPLACED, missedCopy(entry.name(), block.name), NOTHING_STRAYS, message);
+            } else if (!entry.place().equals(View.BETWEEN)) {
+                excuse(Excuse.OUTER_BLOCK, true, NOTHING_STRAYS, message);
             }
         }
     }
@@ -617,7 +630,7 @@ final class Oracle {
     /** Checks the document after all edits have been sent or returned. */
     void finish() {
         View last = latest();
-        excuses.forEach(excuse -> require(reasons.contains(excuse.notice), NOTHING_STRAYS,
+        excuses.forEach(excuse -> require(excuse.notice == null || reasons.contains(excuse.notice), NOTHING_STRAYS,
                 () -> "nobody was told: " + excuse.notice));
         require(overwritten.isEmpty(), NOTHING_VANISHES,
                 () -> "an undo has overwritten a concurrent value of " + overwritten.keySet());
@@ -626,9 +639,12 @@ final class Oracle {
         }
         for (Item item : items.values()) {
             User owner = item.owner;
-            require(item.arrived || item.abandoned || item.dropped || !item.droppedIn.isEmpty()
-                    || owner.returned.contains(item.name) || isOverwrittenInRemovedCard(item),
-                    NOTHING_VANISHES, () -> item.name + " of " + owner + " has neither arrived nor been returned");
+            if (!item.arrived && !item.abandoned && !item.dropped && item.droppedIn.isEmpty()
+                    && !owner.returned.contains(item.name)) {
+                excuse(Objects.requireNonNullElse(item.missing, Excuse.LATER_WRITE),
+                        item.missing != null || isOverwrittenInRemovedCard(item), NOTHING_VANISHES,
+                        () -> item.name + " of " + owner + " has neither arrived nor been returned");
+            }
             require(item.lostBy == null || item.abandoned || item.lostBy.returned.contains(item.name),
                     NOTHING_VANISHES, () -> item.name + " was moved to a deleted place, and not returned");
         }

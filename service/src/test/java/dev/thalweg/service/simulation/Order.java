@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The order of the items that nobody moves. Once somebody has seen two of them, it is the same forever. */
 final class Order {
@@ -22,6 +23,13 @@ final class Order {
      * concurrently and have no order yet. The new item may change sides together with its neighbour.
      */
     private final Map<Pair, Pair> undecided = new HashMap<>();
+    /* The pairs that were seen in an order that need not last. */
+    private final Set<Pair> provisional = new HashSet<>();
+    private final Consumer<Excuse> excuses;
+
+    Order(Consumer<Excuse> excuses) {
+        this.excuses = excuses;
+    }
 
     /**
      * Notes the order of some items and their neighbours.
@@ -48,22 +56,29 @@ final class Order {
                         }
                     } else if (report != null && undecided.remove(opposite) instanceof Pair decisive
                             && seen.contains(new Pair(decisive.second, decisive.first))) {
-                        seen.remove(opposite);
+                        if (seen.remove(opposite)) {
+                            excuses.accept(Excuse.NEIGHBOUR);
+                        }
                         swapped.add(decisive.first.equals(opposite.first) ? decisive.first : decisive.second);
                     }
                     boolean reversed = seen.contains(opposite);
-                    if (report == null && (reversed || isContradicted(view, i, j)) || !seen.add(pair) || !reversed) {
-                        continue;
+                    if (report == null && (reversed || isContradicted(view, i, j))) {
+                        provisional.add(pair);
+                    } else if (seen.add(pair) && reversed) {
+                        swapped.addAll(List.of(pair.first, pair.second));
+                        report.accept(pair.first, pair.second);
+                    } else if (report != null && provisional.remove(opposite)) {
+                        excuses.accept(Excuse.PROVISIONAL);
                     }
-                    swapped.addAll(List.of(pair.first, pair.second));
-                    report.accept(pair.first, pair.second);
                 }
             }
         }
     }
 
     void forget(String name) {
-        seen.removeIf(pair -> pair.first.equals(name) || pair.second.equals(name));
+        List<Pair> pairs = seen.stream().filter(pair -> pair.first.equals(name) || pair.second.equals(name)).toList();
+        pairs.forEach(seen::remove);
+        provisional.addAll(pairs);
     }
 
     /*
