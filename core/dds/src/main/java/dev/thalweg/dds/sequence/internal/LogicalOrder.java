@@ -162,7 +162,7 @@ final class LogicalOrder {
         }
     }
 
-    /* Moves a run with its copies, and with the runs behind it that have seen an insertion, or for null are pending. */
+    /* Moves a run with its copies, and with the runs behind it that belong with an insertion, or for null are pending. */
     private void move(Run first, @Nullable Stamp insertion, Run left) {
         Run last = withCopies(left);
         Run run = first;
@@ -173,7 +173,9 @@ final class LogicalOrder {
             run = next;
         } while (run != left && run != first && (run == last.copy
                 || run.live == 0 && run.original == null
-                        && (insertion == null ? run.pending() : hasSeen(run.insertion, insertion))));
+                        && (insertion == null ? run.pending()
+                                : hasSeen(run.insertion, insertion) || hasSeen(insertion, run.insertion)
+                                        && run.insertion.sequenceNumber > left.insertion.reference)));
     }
 
     private boolean hasSeen(Stamp later, Stamp earlier) {
