@@ -227,7 +227,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
         note(checks.after(operation));
         if (applying != null) {
-            note(copies.checkApplied(operation));
+            note(copies.checkApplied(operation, context.referenceSequenceNumber()));
         }
         for (Observer observer : observers) {
             observer.after(operation);
@@ -344,7 +344,6 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             if (open || chunks.left(clientId) > 0) {
                 throw new ProtocolException("the batch is incomplete");
             }
-            problem = worse(problem, copies.checkCells(operations, messages.get(0).referenceSequenceNumber()));
         }
 
         private MessageDecoder.Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks)

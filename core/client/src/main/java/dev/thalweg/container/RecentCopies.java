@@ -34,7 +34,6 @@ final class RecentCopies {
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
             int removal, boolean isCopy, @Nullable JsonValue key, boolean removes) {}
 
-    private final RecentCells cells = new RecentCells();
     private final Container container;
     private final int loadedAt;
     /* Those after the minimum sequence number, oldest first. */
@@ -58,9 +57,12 @@ final class RecentCopies {
                 copies.removeFirst();
             }
         }
-        cells.applied(operation, context.referenceSequenceNumber(), context.minimumSequenceNumber());
         String path = operation.path();
         JsonObject contents = operation.edit();
+        DeletingKernel matrix = contents != null && contents.has("col") ? kernel(path) : null;
+        if (matrix != null) {
+            matrix.watchOverwrites();
+        }
         List<Original> names = names(contents);
         Edit edit = path == null ? null : new Edit(path, operation.clientId(), operation.sequenceNumber(),
                 overtaken ? 0 : context.referenceSequenceNumber(),
@@ -85,7 +87,8 @@ final class RecentCopies {
         }
         // A client that has not seen a removal may have edited or removed the same units.
         String path = operation.path();
-        int removal = restoresTree(operation) ? lastRemoval(path) : removal(names);
+        int removal = removal(names);
+        Edit unnamed = restoresTree(operation) ? lastRemoval(path, reference) : null;
         JsonValue key = restores(operation) ? null : key(operation);
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
@@ -93,7 +96,7 @@ final class RecentCopies {
                 break;
             }
             // An undo in a map yields to each write of its key, and to a clear.
-            boolean conflicts = key == null ? edit.bringsBack || edit.reference < removal
+            boolean conflicts = key == null ? edit.bringsBack || edit.reference < removal || misses(edit, unnamed)
                     : edit.key == null || edit.key.equals(key);
             if (conflicts && edit.path.equals(path) && !edit.clientId.equals(operation.clientId())) {
                 return OUTDATED;
@@ -102,21 +105,17 @@ final class RecentCopies {
         return missesSummarized(operation, reference) ? OUTDATED : null;
     }
 
-    /** Returns the same for the writes of a batch to cells. */
+    /** Returns the same for an operation that has just been applied, because only then are its fields or cells known. */
     @Nullable
-    Problem checkCells(List<Operation> batch, int reference) {
-        return !batch.isEmpty() && cells.mayOverwrite(batch, reference, missesSummarized(batch.get(0), reference))
-                ? OUTDATED : null;
+    Problem checkApplied(Operation operation, int reference) {
+        JsonObject edit = operation.edit();
+        DeletingKernel kernel = edit != null && edit.has(Restores.YIELDS) ? kernel(operation.path()) : null;
+        return kernel != null && (kernel.hasOverwritten() || missesSummarized(operation, reference)) ? OUTDATED : null;
     }
 
-    /** Returns the same for an operation that has just been applied, because only then does a tree know its fields. */
-    @Nullable
-    Problem checkApplied(Operation operation) {
-        JsonObject edit = operation.edit();
-        String path = edit != null && edit.has(Restores.YIELDS) ? operation.path() : null;
+    private @Nullable DeletingKernel kernel(@Nullable String path) {
         Channel channel = path == null ? null : container.stores.resolve(path);
-        DeletingKernel kernel = channel == null ? null : ChannelDriver.deleting(channel.object());
-        return kernel != null && kernel.hasOverwritten() ? OUTDATED : null;
+        return channel == null ? null : ChannelDriver.deleting(channel.object());
     }
 
     /* A summary does not tell which edits were undos. */
@@ -141,10 +140,16 @@ final class RecentCopies {
         return channel != null && ChannelDriver.positional(channel.object()) != null;
     }
 
-    /* Only an overtaken edit can lack a removal before the minimum sequence number. */
-    private int lastRemoval(@Nullable String path) {
-        return edits.stream().filter(edit -> edit.removes && edit.path.equals(path)).mapToInt(Edit::sequenceNumber)
-                .max().orElse(1);
+    private @Nullable Edit lastRemoval(@Nullable String path, int reference) {
+        Edit last = null;
+        for (Edit edit : edits) {
+            last = edit.removes && edit.sequenceNumber <= reference && edit.path.equals(path) ? edit : last;
+        }
+        return last;
+    }
+
+    private static boolean misses(Edit edit, @Nullable Edit removal) {
+        return removal != null && edit.reference < removal.sequenceNumber && !edit.clientId.equals(removal.clientId);
     }
 
     /* A removal that was pending comes after all reference sequence numbers that matter. */

@@ -186,6 +186,9 @@ class OverwrittenUndoTest {
         write(own, "mine");
         get(other, SharedTree.TYPE).root().set("f1", TreeContent.of("theirs"));
         get(other, SharedMatrix.TYPE).setCell(0, 1, JsonValue.of("theirs"));
+        get(other, SharedMatrix.TYPE).insertCols(0, 1);
+        get(other, SharedMatrix.TYPE).setCell(0, 0, JsonValue.of("new"));
+        get(other, SharedMatrix.TYPE).removeCols(0, 1);
 
         assertThat(undoConcurrently()).isFalse();
         assertSettlesAs("first", "theirs");

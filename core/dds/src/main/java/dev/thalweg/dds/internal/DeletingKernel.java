@@ -36,7 +36,10 @@ public interface DeletingKernel {
         return false;
     }
 
-    /** Returns whether the last operation is known to have replaced a value with an edit that its author had not seen. */
+    /** Makes it keep what {@link #hasOverwritten} needs to know about the later operations. */
+    default void watchOverwrites() {}
+
+    /** Returns whether the last write has replaced a value that another client had edited concurrently. */
     default boolean hasOverwritten() {
         return false;
     }

@@ -76,6 +76,7 @@ final class MatrixKernel
     /** The view that notes what the current message erases, if there is one. */
     @Nullable
     EarlierMatrix earlier;
+    private @Nullable RecentWrites recent;
     /* Whether this client causes the current changes. */
     private boolean local;
     /* Whether writes are sent again although a later pending edit removes their line. Fluid's clients omit them. */
@@ -419,6 +420,9 @@ final class MatrixKernel
         if (operation.firstWriterWins && switchedAt == NEVER) {
             switchedAt = context.sequenceNumber();
         }
+        if (recent != null) {
+            recent.add(row, column, context);
+        }
         if (row.forgotten() || column.forgotten()) {
             return;
         }
@@ -548,6 +552,16 @@ final class MatrixKernel
     public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
         earlier = new EarlierMatrix(this, sequenceNumber);
         return earlier;
+    }
+
+    @Override
+    public void watchOverwrites() {
+        recent = recent == null ? new RecentWrites() : recent;
+    }
+
+    @Override
+    public boolean hasOverwritten() {
+        return recent != null && recent.overwrote;
     }
 
     @Override
