@@ -161,7 +161,7 @@ export class Rows {
         if (this.#array) {
             this.#array.insertAtEnd(content);
         } else {
-            this.form.source.slot(this.name)?.set([content]);
+            this.form.container.edit(() => this.form.source.slot(this.name)?.set([content]));
         }
         this.#rows.get(this.#array?.at(-1))?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
     }

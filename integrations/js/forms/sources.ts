@@ -1,5 +1,6 @@
 // Finds the value for the name of a control, in a tree or a map.
 
+import { isObject } from "../internal/json.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { Reading } from "../thalweg.js";
@@ -21,7 +22,7 @@ interface Schema {
 
 interface Node {
     [PLACE](): { readonly parent?: Node; readonly key?: string | number; readonly tree?: string };
-    /** Sets whether the fields of the next new object go to the one that another user has created concurrently. */
+    /** Sets whether the content of the next new node goes to the one that another user has created concurrently. */
     [CREATES](next?: true): void;
     [field: string]: unknown;
 }
@@ -118,6 +119,28 @@ function contentOf(schema: Schema, prefix: string, entered: Entered): Record<str
     }));
 }
 
+const withoutElements = (content: unknown): unknown => (Array.isArray(content) ? []
+    : isObject(content) ? Object.fromEntries(Object.entries(content).map(([name, each]) => [name, withoutElements(each)])) : content);
+
+function addElements(node: unknown, content: unknown): void {
+    if (Array.isArray(content)) {
+        content.forEach((each) => (node as unknown[]).push(each));
+    } else if (isObject(content)) {
+        Object.entries(content).forEach(([name, each]) => addElements((node as Node)[name], each));
+    }
+}
+
+/** Sets a missing object or array. If another user does so concurrently, it gets the fields and the elements of both. */
+function create(node: Node, key: string, content: unknown): void {
+    node[CREATES](true);
+    try {
+        node[key] = withoutElements(content);
+    } finally {
+        node[CREATES]();
+    }
+    addElements(node[key], content);
+}
+
 /**
  * Returns a field below an optional object that is missing. Setting it creates the object.
  *
@@ -138,12 +161,7 @@ function missingSlot(node: Node, prefix: string, name: string, format: Format | 
         set(value, entered) {
             // The objects on the way to this field are needed even if they are optional.
             const given: Entered = (each) => (each === full || each.endsWith(".") && full.startsWith(each) ? { value } : entered?.(each));
-            node[CREATES](true);
-            try {
-                node[key] = contentOf(outer!, `${prefix}${key}.`, given);
-            } finally {
-                node[CREATES]();
-            }
+            create(node, key, contentOf(outer!, `${prefix}${key}.`, given));
         },
     };
 }
@@ -168,7 +186,9 @@ function nodeSlot(node: Node, name: string, format: Format | undefined, prefix =
         return keySlot(node as unknown as Keyed, name, typesOf(info).type, format);
     }
     if (kind === "object" && Object.hasOwn(node, name)) {
-        return { ...declarationOf(schema, name, format), get: () => node[name], set: (value) => void (node[name] = value) };
+        const declaration = declarationOf(schema, name, format);
+        const isNewList = (value: unknown) => declaration.type === "array" && Array.isArray(value) && node[name] == null;
+        return { ...declaration, get: () => node[name], set: (value) => (isNewList(value) ? create(node, name, value) : void (node[name] = value)) };
     }
     const dot = name.indexOf(".");
     if (kind === "object" && dot > 0 && Object.hasOwn(node, name.slice(0, dot))) {

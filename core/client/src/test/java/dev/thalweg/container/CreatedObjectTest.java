@@ -22,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two users begin the same optional object of a form. It gets the fields of both. */
 @ParameterizedClass
@@ -88,6 +90,16 @@ class CreatedObjectTest {
 
     private static void create(Container container, TreeContent address) {
         create(container, form(container), "address", address);
+    }
+
+    /* A form inserts the elements in the same transaction. */
+    private void createWithTag(String street) {
+        own.runTransaction(() -> {
+            ChannelDriver.restores(form(own).tree()).creates = true;
+            form(own).set("address", newAddress(street, "", null));
+            address(own).get("tags").insert(0, List.of(TreeContent.of("mine")));
+        });
+        own.flush();
     }
 
     private void reconnect() {
@@ -192,6 +204,39 @@ class CreatedObjectTest {
         reconnect();
 
         assertSettlesAs("[Ulm, , []]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redo", "redo online", "create"})
+    void hasTheFieldsOfBothAfterAnUndoOfTheCreation(String next) {
+        UndoRedoStackManager undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        create(other, newAddress("", "Ulm", null));
+        createWithTag(next.equals("create") ? "wrong" : "Ring 1");
+        undo.undoOperation();
+        if (next.equals("redo online")) {
+            own.connect();
+            assertSettlesAs("[Ulm, , []]");
+        }
+        if (next.equals("create")) {
+            createWithTag("Ring 1");
+        } else {
+            undo.redoOperation();
+        }
+        reconnect();
+
+        assertSettlesAs("[Ulm, Ring 1, [mine]]");
+    }
+
+    @Test
+    void replacesAnObjectThatItsUserHasRemoved() {
+        create(other, newAddress("", "Ulm", null));
+        create(own, newAddress("wrong", "", null));
+        form(own).remove("address");
+        create(own, newAddress("Ring 1", "", null));
+        reconnect();
+
+        assertSettlesAs("[, Ring 1, []]");
     }
 
     @Test

@@ -72,7 +72,7 @@ class FormsIT {
 
     record Address(String city) {}
 
-    record Contact(String name, String phone, Optional<String> mail) {}
+    record Contact(String name, String phone, Optional<String> mail, Optional<List<Payment>> pays) {}
 
     record Order(String title, Optional<BigDecimal> budget, Optional<LocalDate> due, boolean urgent, Priority priority,
             Payment payment, Handle notes, List<Line> lines, List<Payment> accepted, Optional<Instant> call,
@@ -665,13 +665,17 @@ class FormsIT {
     void twoUsersBeginTheSameOptionalObject() throws IOException {
         String controls = """
                 () => document.forms[0].insertAdjacentHTML("beforeend",
-                    `<input name="contact.name"> <input name="contact.phone"> <input name="contact.mail">`)""";
+                    `<input name="contact.name"> <input name="contact.phone"> <input name="contact.mail">
+                    <input name="contact.pays" type="checkbox" value="CARD">
+                    <input name="contact.pays" type="checkbox" value="INVOICE">`)""";
         Page ada = open("plain", "Ada", Scopes.ALL);
         Page bob = open("plain", "Bob", Scopes.ALL);
         List.of(ada, bob).forEach(page -> page.evaluate(controls));
         bob.evaluate("container.disconnect()");
         enter(control(ada, "contact.name"), "Depot");
-        awaitStored(order -> order.contact().map(Contact::name), Optional.of("Depot"));
+        control(ada, "contact.pays").first().check();
+        awaitStored(order -> order.contact().flatMap(Contact::pays), Optional.of(List.of(Payment.CARD)));
+        control(bob, "contact.pays").last().check();
         enter(control(bob, "contact.phone"), "0731");
         control(bob, "title").selectText();
         bob.keyboard().press("Control+c");
@@ -680,7 +684,8 @@ class FormsIT {
         bob.evaluate("container.connect()");
         assertThat(control(bob, "contact.name")).hasValue("Depot");
         bob.keyboard().type(".org\n");
-        awaitStored(Order::contact, Optional.of(new Contact("Depot", "0731", Optional.of("Tools@example.org"))));
+        awaitStored(Order::contact, Optional.of(new Contact("Depot", "0731", Optional.of("Tools@example.org"),
+                Optional.of(List.of(Payment.INVOICE, Payment.CARD)))));
 
         ada.reload();
         assertThat(ada.locator("#status")).hasText("connected");

@@ -48,8 +48,8 @@ public final class Restores {
     /** Set when it does keep one. */
     public boolean yielded;
     /**
-     * Whether the next edit of a tree creates an object only to hold its fields. They go to the object of the same type that
-     * another client has created there first.
+     * Whether the next edit of a tree creates an object or an empty array only to hold content. That goes to the node of the
+     * same type that another client has created there first.
      */
     public boolean creates;
     /** The increment that is being undone or redone, unless the undo comes from a store. */

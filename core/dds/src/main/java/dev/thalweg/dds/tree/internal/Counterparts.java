@@ -1,7 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
-import dev.thalweg.dds.tree.TreeNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,14 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the pending edits of removed nodes to the nodes that another client has put into the document with the same
- * identifiers, and drops the pending undos that would bring the removed ones back as well. The same goes for an object that
- * both have created in a form. The forest shows the trunk.
+ * identifiers, and drops the pending undos that would bring the removed ones back as well. The forest shows the trunk.
  */
 final class Counterparts {
     private static final String NO_COUNTERPART = "another client has brought back the same node with other elements";
-
-    /* What a form writes to a required field whose control is empty. */
-    private static final List<String> BLANK = List.of("\"\"", "false", "null", "[]", "{}");
 
     private final Timeline timeline;
     private final Forest forest;
@@ -46,7 +41,7 @@ final class Counterparts {
 
     /** Returns whether a pending commit has changed. */
     boolean apply() {
-        mergeCreated();
+        changed = new Creations(duplicates, nodes).merge(timeline.pending, this::place);
         noteMoved();
         forgetReplaced();
         Set<Node> edited = new HashSet<>();
@@ -85,54 +80,6 @@ final class Counterparts {
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
         keepOrder();
         return duplicates.overwrites.adapt(timeline.pending, edited, this::place) || changed;
-    }
-
-    /* See Restores.creates. An object whose slot the user has written before or since stays a value of its own. */
-    private void mergeCreated() {
-        Map<@Nullable Place, Boolean> alone = new HashMap<>();
-        for (Commit commit : timeline.pending) {
-            for (Step step : commit.steps()) {
-                alone.put(step.target, !alone.containsKey(step.target));
-            }
-        }
-        for (Commit commit : timeline.pending) {
-            for (Step step : commit.yields && commit.undoes == 0 ? commit.steps() : List.<Step>of()) {
-                Change writes = new Change();
-                if (alone.getOrDefault(step.target, false) && place(step.target) instanceof Slot slot
-                        && merge(step.node, slot.node, writes, commit.revision)) {
-                    commit.changes = List.of(writes);
-                    commit.yields = false;
-                    List<Inverse> inverse = new ArrayList<>();
-                    for (Step write : writes.steps) {
-                        inverse.add(new Inverse(Objects.requireNonNull(write.target).node, write.target));
-                    }
-                    commit.inverse = inverse;
-                    changed = true;
-                }
-            }
-        }
-    }
-
-    /* Moves the fields that are not blank from a new object to another one, unless that has another type. */
-    private boolean merge(@Nullable Node own, @Nullable Node other, Change writes, Revision revision) {
-        if (own == null || other == null || own.kind() != TreeNode.Kind.OBJECT || !own.type().equals(other.type())) {
-            return false;
-        }
-        nodes.put(own, other);
-        for (Slot slot : own.filledSlots()) {
-            Node child = Objects.requireNonNull(slot.node);
-            Slot target = other.slot(slot.key);
-            if (!merge(child, target.node, writes, revision) && !slot.key.equals(duplicates.identifierKey(own))
-                    && (target.node == null || !BLANK.contains(Contents.toJson(child).toJson()))) {
-                Name name = revision.fresh();
-                own.fill(slot, null);
-                child.place = target;
-                name.built = child;
-                writes.builds.add(name);
-                writes.steps.add(new Step(Step.SET, child, target, revision.fresh()));
-            }
-        }
-        return true;
     }
 
     /* A move brings back a removed node, which then stands for its removed copies. */
