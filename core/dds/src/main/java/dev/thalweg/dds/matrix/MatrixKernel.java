@@ -446,6 +446,11 @@ final class MatrixKernel
                 missed.clear();
             } else if (row.newest().isPending() || column.newest().isPending()) {
                 missed.add(new Write(row, column, null));
+                // The copy may have a pending value of this client instead, and an undo of that.
+                if (Cells.get(row, column) instanceof Cell cell && cell.newest != null
+                        && Cells.get(row.newest(), column.newest()) instanceof Cell copy) {
+                    copy.hide(operation.value, null);
+                }
             }
             if (earlier != null) {
                 earlier.writing(row, column);
