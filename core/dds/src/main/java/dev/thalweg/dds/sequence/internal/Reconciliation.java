@@ -61,6 +61,10 @@ public final class Reconciliation {
 
     private static boolean resolve(Sequence sequence, Run copy, Run original) {
         Stamp removal = original.firstRemoval();
+        if (removal != null && removal.pending() && removal.range == null && copy.has(removal)) {
+            // The user has seen both, and has removed both.
+            removal = null;
+        }
         // The service rejects the decision on a suggestion without its removal.
         if (removal != null && (!removal.pending() ? !copy.superseded
                 : removal.range != null || original.properties.has(SuggestionKeys.DECIDED))) {
