@@ -103,6 +103,7 @@ final class Shrink {
         Locals.rewrite(compiler.getRoot());
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));
+        Increments.rewrite(compiler.getRoot());
         Statements.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);
     }

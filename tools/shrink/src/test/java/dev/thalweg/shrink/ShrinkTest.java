@@ -111,6 +111,19 @@ class ShrinkTest {
     }
 
     @Test
+    void shortensOnlyIncrementsThatCannotOverflow() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = (i, x) => { while (i < x.size()) { x.read(i); i = i + 1 | 0; } };
+                let a_even = (i, x) => { while (i < x.size()) { i = i + 1 | 0; x.read(i); i = i + 1 | 0; } };
+                let a_last = (i, x) => { while (i <= x.size()) { x.read(i); i = i + 1 | 0; } };
+                export { a_all as all, a_even as even, a_last as last };
+                """);
+
+        assertThat(small).containsOnlyOnce("a++");
+    }
+
+    @Test
     void writesConstantsLast() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
