@@ -236,7 +236,8 @@ final class Oracle {
                 item.insertedAfter = added ? change.container.sequenceNumber() : item.insertedAfter;
                 if (item.owner == change.tab.user && !change.after.has(name)) {
                     item.droppedIn.add(change.tab);
-                } else if (added) {
+                } else if (added && (change.followsPending || item.arrived || !change.reverts)) {
+                    // Otherwise the service has had it in a removed card, which another user can remove again.
                     item.droppedIn.remove(change.tab);
                 }
             }

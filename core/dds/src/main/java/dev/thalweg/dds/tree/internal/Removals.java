@@ -193,7 +193,8 @@ final class Removals implements DeletingKernel {
                 }
             }
             if (!lost.isEmpty()) {
-                found.accept(operation, () -> isAnyMissing(lost));
+                // The commit may move a copy of the node by then.
+                found.accept(operation, () -> isAnyMissing(lost) || lacksPlace(operation));
             }
         }
     }
