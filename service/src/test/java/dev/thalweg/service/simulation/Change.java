@@ -67,6 +67,7 @@ final class Change {
                 .forEach(removes::add);
         after.without(before).forEach(entry -> adds.add(entry.name()));
         List.of(before.changes(after), moves, writes).forEach(touched::addAll);
+        before.doubled.stream().filter(name -> !after.doubled.contains(name)).forEach(touched::add);
         context.addAll(touched);
         for (View view : List.of(before, after)) {
             for (View.Entry entry : view.entries) {
