@@ -61,9 +61,13 @@ public final class Undoable {
 
     /** Returns whether a restore has changed the effect of the first edit. Reverting an edit and its undo does not. */
     boolean isRevertedBy(Restore other) {
+        if (restore != null) {
+            // Two restores can overlap in any way, so the later one wins.
+            return other.reverts(start());
+        }
         boolean odd = false;
         for (Undoable edit = this; edit != null; edit = edit.reverted) {
-            odd ^= (edit.sequenceNumber != Integer.MAX_VALUE || edit.reverted == null) && other.reverts(edit.start());
+            odd ^= other.reverts(edit.sequenceNumber);
         }
         return odd;
     }
