@@ -26,7 +26,8 @@
  * <dd>{@code Summarizer}, {@code SummaryWriter}, {@code AutomaticSummaries}, {@code Election}
  * <dt>The service's replica
  * <dd>{@code ContainerReplica}, {@code ReplicaChecks}, {@code ContainerSummaries}, {@code ContainerPast},
- * {@code Garbage}, {@code RecentCopies} * <dt>Versions and drafts
+ * {@code Garbage}, {@code RecentCopies}
+ * <dt>Versions and drafts
  * <dd>{@code DocumentVersions}, {@code EarlierVersion}, {@code VersionCopy}, {@code OpenDraft}, {@code DraftMerge}
  * </dl>
  */
