@@ -111,6 +111,7 @@ final class PendingUndos {
     }
 
     private boolean isNeedless(Undo undo) {
-        return undo.withdrawn || undo.repeated || restores.anyHasReverted(undo.reverted, undo.undoes, undo.count);
+        return undo.withdrawn || undo.repeated || (undo.reverted == null
+                ? restores.haveReverted(undo.undoes, undo.count) : undo.reverted.isReverted(undo.count));
     }
 }

@@ -103,20 +103,6 @@ public final class Restores {
         return sequenceNumber > state;
     }
 
-    /**
-     * Returns whether one of the restores after a {@link #count} has had the effect of an undo or a redo, as above.
-     *
-     * @param edit what that reverts, or null if only its sequence number is known
-     */
-    public boolean anyHasReverted(@Nullable Undoable edit, int sequenceNumber, int count) {
-        for (int i = count; i < all.size(); i++) {
-            if (edit == null ? all.get(i).reverts(sequenceNumber) : edit.isRevertedBy(all.get(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Passes an operation or commit to the recorder if it belongs to a restore of this client's user. */
     public void record(Object edit, String clientId) {
         Restore restore = by(clientId);

@@ -59,17 +59,18 @@ public final class Undoable {
         return edit != null ? edit.sequenceNumber : restore != null ? restore.sequenceNumber : Integer.MAX_VALUE;
     }
 
-    /** Returns whether a restore has changed the effect of the first edit. Reverting an edit and its undo does not. */
-    boolean isRevertedBy(Restore other) {
-        if (restore != null) {
-            // Two restores can overlap in any way, so the later one wins.
-            return other.reverts(start());
+    /** Returns whether the restores after a {@link Restores#count} have had the effect of reverting this edit. */
+    public boolean isReverted(int count) {
+        boolean found = false;
+        // Two restores can overlap in any way, so the later one wins.
+        for (int i = count; restore != null && i < restores.all.size(); i++) {
+            found |= restores.all.get(i).reverts(start());
         }
-        boolean odd = false;
-        for (Undoable edit = this; edit != null; edit = edit.reverted) {
-            odd ^= other.reverts(edit.sequenceNumber);
+        // Reverting an edit together with its undo has no effect.
+        for (Undoable edit = this; restore == null && edit != null; edit = edit.reverted) {
+            found ^= restores.haveReverted(edit.sequenceNumber, count);
         }
-        return odd;
+        return found;
     }
 
     /** Called when the edit has been made, if it undoes or redoes another one. */
