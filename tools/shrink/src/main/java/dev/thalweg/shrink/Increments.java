@@ -35,13 +35,9 @@ final class Increments {
 
     private static boolean increments(Node write, String name) {
         Node value = Trees.last(write);
-        Node sum = value.getToken() == Token.BITOR && isNumber(Trees.last(value), 0) ? Trees.first(value) : value;
+        Node sum = value.getToken() == Token.BITOR && Trees.isNumber(Trees.last(value), 0) ? Trees.first(value) : value;
         return write.isAssign() && sum != value && sum.isAdd() && Trees.first(sum).matchesName(name)
-                && isNumber(Trees.last(sum), 1);
-    }
-
-    private static boolean isNumber(Node node, int value) {
-        return node.isNumber() && node.getDouble() == value;
+                && Trees.isNumber(Trees.last(sum), 1);
     }
 
     /* Its value is unused then, and it runs once in each round. */

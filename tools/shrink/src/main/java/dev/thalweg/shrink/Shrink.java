@@ -104,6 +104,7 @@ final class Shrink {
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));
         Increments.rewrite(compiler.getRoot());
+        Booleans.rewrite(compiler.getRoot());
         Statements.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);
     }
@@ -133,7 +134,8 @@ final class Shrink {
         options.setComputeFunctionSideEffects(true);
         options.setOptimizeCalls(true);
         // Node.js prints the complete source line when an error is thrown, but each line break costs two bytes with gzip.
-        options.setLineLengthThreshold(9_000);
+        // A piece of StringArrays can follow, and must end before the column 10,000.
+        options.setLineLengthThreshold(8_000);
         options.setSourceMapOutputPath("map");
         options.setSourceMapFormat(SourceMap.Format.V3);
         options.setResolveSourceMapAnnotations(true);

@@ -48,6 +48,11 @@ final class Trees {
         return children;
     }
 
+    /** Returns whether a node is a literal with a value. */
+    static boolean isNumber(Node node, int value) {
+        return node.isNumber() && node.getDouble() == value;
+    }
+
     /** Returns all children. */
     static List<Node> children(Node parent) {
         List<Node> children = new ArrayList<>();

@@ -124,6 +124,17 @@ class ShrinkTest {
     }
 
     @Test
+    void convertsOnlyComparisonsToNumbersWithoutABranch() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = (x, y) => x.put(x.size() < y ? 1 : 0, x.size() ? 1 : 0);
+                export { a_all as all };
+                """);
+
+        assertThat(small).contains("a.put(a.size()<b|0,a.size()?1:0)");
+    }
+
+    @Test
     void writesConstantsLast() {
         String small = Shrink.shrink(RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
