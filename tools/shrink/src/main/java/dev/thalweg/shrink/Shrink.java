@@ -104,6 +104,7 @@ final class Shrink {
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));
         Increments.rewrite(compiler.getRoot());
+        Choices.rewrite(compiler.getRoot());
         Booleans.rewrite(compiler.getRoot());
         Statements.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);

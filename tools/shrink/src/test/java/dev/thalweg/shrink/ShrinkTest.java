@@ -131,7 +131,21 @@ class ShrinkTest {
                 export { a_all as all };
                 """);
 
-        assertThat(small).contains("a.put(a.size()<b|0,a.size()?1:0)");
+        assertThat(small).containsPattern("\\.size\\(\\)<\\w\\|0,\\w\\.size\\(\\)\\?1:0");
+    }
+
+    @Test
+    void turnsALabelledChoiceIntoAnExpression() {
+        String small = Shrink.shrink(RUNTIME + """
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
+                let a_all = (x, y) => {
+                    a: { x.open(); if (x.size()) { if (x.more()) { y = 3; break a; } } y = 4; }
+                    x.put(y, y);
+                };
+                export { a_all as all };
+                """);
+
+        assertThat(small).contains("a.open(),b=a.size()&&a.more()?3:4").doesNotContain("break a");
     }
 
     @Test
