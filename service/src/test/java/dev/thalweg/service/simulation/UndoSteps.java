@@ -197,9 +197,7 @@ final class UndoSteps {
                     && (View.isKey(place) || !entry.edit.touched.contains(shown))
                     && !shown.equals(entry.changes.getLast().after.valueAt(place)) ? shown : null;
         }
-        // In a field or a cell, a redo or a restore may have brought the item back over another value.
-        Oracle.Item hidden = item.lastPoint >= 0 && !View.isKey(place) ? null
-                : oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));
+        Oracle.Item hidden = oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));
         return redo || item.sender != tab || hidden == null || hidden.sender == tab || entry.changes.size() > 1
                 || hidden.arrivedAt <= entry.edit.seen || tab.intents.concurrent(item.arrivedAt).contains(place) ? null
                         : hidden.name;
