@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *                       A: k=0           0        9          the value differs from the top
  *     set k=9                            9        9          repair
  *
- * A map needs that only if its service does not defer the undo, because MapKernel corrects what is resubmitted.
+ * The same applies to the redo of an acknowledged write. A map needs the repair only if its service does not defer the undo,
+ * because MapKernel corrects what is resubmitted.
  *
  * The repair may override an even newer write, which its author may repair in turn. If two clients undo concurrently,
  * this could continue forever. After MAX_REPAIRS repairs, only the client with the smaller client id continues.
@@ -235,7 +236,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         @Override
         @Nullable
         Reason reapply(List<Runnable> back) {
-            return move(Write.remaining(write.below), write, write, back);
+            return move(Write.remaining(write.below), write, write.operation == null ? null : write, back);
         }
 
         private @Nullable Reason move(@Nullable Write from, @Nullable Write to, @Nullable Write redone,
@@ -428,7 +429,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
     /**
      * Writes the top of a history to the DDS if it is not the visible value.
      *
-     * @param redone the write that is redone, or null
+     * @param redone the pending write that is redone, or null
      * @param left   the previous top if this is an undo or redo, or null
      */
     private void writeTop(WriteHistory history, @Nullable Write redone, @Nullable Write left) {

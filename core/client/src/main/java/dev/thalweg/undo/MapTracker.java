@@ -87,7 +87,7 @@ final class MapTracker extends KeyedTracker<MapOperation> {
 
     @Override
     void write(String location, @Nullable JsonValue value) {
-        // A redo counts as a new write, and so does the return to a write that is still pending.
+        // The return to a write that is still pending counts as a new write.
         WriteHistory history = requireHistory(location);
         boolean pending = history.top.operation != null || history.top == history.untracked;
         restores.undoing(history.restoredByUndo && !pending ? Integer.MAX_VALUE : 0, () -> {

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Undo affects only this client's edits. It restores the value that would exist without the edit, including
  * concurrent remote writes that were not visible. A value that another client has written since is not changed, and
- * {@link UndoOutcome} reports it as skipped. If another client writes a value while an undo of the same value is
- * pending, its write is restored afterwards. Undo and redo are ordinary edits: they apply optimistically, are sent as
- * one batch, and are resubmitted after a reconnect.
+ * {@link UndoOutcome} reports it as skipped. If another client writes a value while its undo or redo is pending, that
+ * write stays, unless the redone write was pending itself. Undo and redo are ordinary edits: they apply optimistically, are
+ * sent as one batch, and are resubmitted after a reconnect.
  *
  * <p>A restore of the document by this client's user is a step as well. The edits that a restore has reverted cannot be
  * undone or redone, until that restore has been undone.

@@ -17,7 +17,7 @@ final class WriteHistory {
     int repairs;
     /** The client id of the last remote writer. */
     String lastRemoteClient = "";
-    /** Whether the last local operation was an undo or a repair. */
+    /** Whether the last local operation was an undo, a repair, or the redo of an acknowledged write. */
     boolean restoredByUndo;
     /** The first write while it is pending, if it was made before the channel was tracked. */
     @Nullable

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
  * Runs random writes, undos and redos of several clients with unreliable links, and compares the result with the
  * sequenced operations.
  *
- * <p>Every write has a unique value. Remove the undone writes from the sequence, and move redone writes to the position
- * of their redo: the last remaining write is then the expected final value. This holds exactly while only one client
+ * <p>Every write has a unique value. Remove the undone writes from the sequence, and move those that were pending at their
+ * redo to its position: the last remaining write is then the expected final value. This holds exactly while only one client
  * uses undo. If several do, one client may restore what another one removes at the same time, but never a value older
  * than the last remaining write. In an OR-map of registers, the greatest timestamp wins. The same rule applies if each
  * client has processed all previous writes before it writes. Otherwise, the test only verifies that undo does not
@@ -101,8 +101,9 @@ class UndoRandomTest {
         /** The number of operations its client had processed. */
         final int known;
         final Map<String, @Nullable JsonValue> writes = new HashMap<>();
-        /** The redone writes by place. */
+        /** The pending writes that it redoes, by place. */
         final Map<String, Entry> again = new HashMap<>();
+        boolean acknowledged;
 
         Entry(Kind kind, int client, int known) {
             this.kind = kind;
@@ -200,7 +201,7 @@ class UndoRandomTest {
                 for (String place : entry.writes.keySet()) {
                     if (entry.kind == Kind.USER) {
                         places.put(new OnPlace(entry, place), i);
-                    } else if (entry.kind == Kind.REDO) {
+                    } else if (entry.again.containsKey(place)) {
                         places.put(new OnPlace(Objects.requireNonNull(entry.again.get(place)), place), i);
                     }
                 }
@@ -234,7 +235,7 @@ class UndoRandomTest {
                     theirs = entry.client == last.client ? -1 : i;
                 }
             }
-            if (last == null || theirs < last.known || last.kind == Kind.USER || last.kind == Kind.REDO) {
+            if (last == null || theirs < last.known || last.kind == Kind.USER || last.again.containsKey(place)) {
                 return;
             }
             int client = last.client;
@@ -388,13 +389,22 @@ class UndoRandomTest {
                     current.add(entry);
                 } else if (kind == Kind.REDO) {
                     for (Entry done : current) {
-                        done.writes.keySet().forEach(place -> entry.again.put(place, done));
+                        for (String place : done.writes.keySet()) {
+                            if (entry.writes.containsKey(place) && isPending(done, place)) {
+                                entry.again.put(place, done);
+                            }
+                        }
                     }
                 } else if (kind == Kind.REPAIR) {
                     log(index + ": mends " + operation);
                 }
                 made.put(operation, entry);
                 tracker.making(operation);
+            }
+
+            private boolean isPending(Entry write, String place) {
+                return made.values().stream()
+                        .anyMatch(entry -> !entry.acknowledged && (entry == write || entry.again.get(place) == write));
             }
 
             @Override
@@ -406,7 +416,9 @@ class UndoRandomTest {
             public void sequenced(O operation, String clientId, boolean own) {
                 int place = processed++;
                 if (own) {
-                    line.put(place, Objects.requireNonNull(made.get(operation)));
+                    Entry entry = Objects.requireNonNull(made.get(operation));
+                    entry.acknowledged = true;
+                    line.put(place, entry);
                     log("  " + place + ": " + index + " " + operation);
                 }
                 tracker.sequenced(operation, clientId, own);
@@ -420,7 +432,7 @@ class UndoRandomTest {
 
             @Override
             public void dropped(O operation) {
-                assertThat(Objects.requireNonNull(made.remove(operation)).kind).isIn(Kind.UNDO, Kind.REPAIR);
+                assertYields(Objects.requireNonNull(made.remove(operation)));
                 tracker.dropped(operation);
             }
 
@@ -428,10 +440,15 @@ class UndoRandomTest {
             @SuppressWarnings("unchecked") // The channel passes its own operations.
             public void replaced(Object operation, Object replacement) {
                 Entry entry = Objects.requireNonNull(made.remove(operation));
-                assertThat(entry.kind).isIn(Kind.UNDO, Kind.REPAIR);
+                assertYields(entry);
                 entry.writes.putAll(it.writes((O) replacement));
                 made.put((O) replacement, entry);
                 tracker.replaced(operation, replacement);
+            }
+
+            private static void assertYields(Entry entry) {
+                assertThat(entry.kind).isNotEqualTo(Kind.USER);
+                assertThat(entry.again).isEmpty();
             }
 
             @Override

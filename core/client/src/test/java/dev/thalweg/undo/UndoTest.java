@@ -12,6 +12,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.fakes.RecordedOutcome;
@@ -27,7 +28,6 @@ import dev.thalweg.undo.UndoOutcome.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,22 +141,61 @@ class UndoTest {
         assertThat(cell.get()).isEqualTo(of(1));
     }
 
-    /** The edits from a store are pending before there is an undo stack. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void undoKeepsAWriteThatWasPendingBeforeTracking(boolean offline) {
-        BiConsumer<Container, Integer> write = (container, value) -> container.runTransaction(() -> {
+    private static void write(Container container, int value) {
+        container.runTransaction(() -> {
             container.object("map", SharedMap.TYPE).set("a", of(value));
             container.object("directory", SharedDirectory.TYPE).set("a", of(value));
             container.object("cell", SharedCell.TYPE).set(of(value));
         });
-        myLink.cut();
-        write.accept(mine, 1);
+    }
+
+    private void trackWrites() {
         undo.track(mine.object("map", SharedMap.TYPE));
         undo.track(mine.object("directory", SharedDirectory.TYPE));
         undo.track(mine.object("cell", SharedCell.TYPE));
-        write.accept(mine, 2);
-        write.accept(theirs, 9);
+    }
+
+    private static void assertWritten(Container container, int value) {
+        assertThat(container.object("map", SharedMap.TYPE).get("a")).isEqualTo(of(value));
+        assertThat(container.object("directory", SharedDirectory.TYPE).get("a")).isEqualTo(of(value));
+        assertThat(container.object("cell", SharedCell.TYPE).get()).isEqualTo(of(value));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOfflineRedoKeepsWhatAnotherUserHasWrittenMeanwhile(boolean undoneOffline) {
+        trackWrites();
+        write(mine, 1);
+        service.settle();
+        if (undoneOffline) {
+            myLink.cut();
+        }
+        undo.undoOperation();
+        service.settle();
+        myLink.cut();
+        undo.redoOperation();
+        write(theirs, 9);
+        service.settle();
+        List<MapEvent> events = new ArrayList<>();
+        theirs.object("map", SharedMap.TYPE).subscribe(events::add);
+
+        myLink.restore();
+        reconnect();
+
+        assertWritten(mine, 9);
+        assertWritten(theirs, 9);
+        assertThat(events).as("a map does not show the old values briefly").isEmpty();
+    }
+
+    /** The edits from a store are pending before there is an undo stack. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void undoKeepsAWriteThatWasPendingBeforeTracking(boolean offline) {
+        myLink.cut();
+        write(mine, 1);
+        trackWrites();
+        write(mine, 2);
+        write(theirs, 9);
         service.settle();
         if (offline) {
             undo.undoOperation();
@@ -166,9 +205,7 @@ class UndoTest {
         undo.undoOperation();
         service.settle();
 
-        assertThat(theirs.object("map", SharedMap.TYPE).get("a")).isEqualTo(of(1));
-        assertThat(theirs.object("directory", SharedDirectory.TYPE).get("a")).isEqualTo(of(1));
-        assertThat(theirs.object("cell", SharedCell.TYPE).get()).isEqualTo(of(1));
+        assertWritten(theirs, 1);
     }
 
     @Test

@@ -118,10 +118,10 @@ final class Oracle {
     private final Map<String, Item> items = new LinkedHashMap<>();
     private final Map<String, Author> authors = new HashMap<>();
     private final TreeMap<Integer, View> points = new TreeMap<>();
-    /* By key, the undo that has overwritten a value which its user had not seen. */
-    private final Map<String, Change> overwritten = new HashMap<>();
     /* The removed rows and columns whose insertion was undone. That clears their names, also if the removal is undone. */
     private final Set<String> clearedLines = new HashSet<>();
+    /* A view that differs only in these is no point. */
+    private int unnamedLines;
     private int increments;
     private Violation violation;
 
@@ -335,11 +335,12 @@ final class Oracle {
         touched.addAll(intended);
         operations.put(number, new Operation(author, touched));
         require(after.jumped.isEmpty(), NOTHING_STRAYS, () -> "a thread has jumped " + after.jumped);
-        if (after.unnamedLines > before.unnamedLines) {
+        if (after.unnamedLines > unnamedLines) {
             excuse(Excuse.EMPTY_LINE,
-                    after.unnamedLines - before.unnamedLines <= touched.stream().filter(clearedLines::contains).count(),
+                    after.unnamedLines - unnamedLines <= touched.stream().filter(clearedLines::contains).count(),
                     NOTHING_VANISHES, () -> "a line has lost its first cell");
         }
+        unnamedLines = after.unnamedLines;
         after.texts.forEach((card, text) -> items.get(card).text = text);
         if (before.entries.equals(after.entries)) {
             return null;
@@ -350,8 +351,6 @@ final class Oracle {
                 () -> "a migration has followed an edit that it had not seen");
         List<View.Entry> gone = before.without(after);
         List<View.Entry> come = after.without(before);
-        Set<String> changed = before.changes(after);
-        changed.forEach(overwritten::remove);
         Stored stored = new Stored(number, author, changes, before, after);
         gone.forEach(stored::checkRemoval);
         come.forEach(stored::checkArrival);
@@ -428,17 +427,10 @@ final class Oracle {
                 item.lostBy = null;
             } else if (any((change, place) -> change.writes.contains(place), List.of(entry.place()))) {
                 List<Change> writers = changes.stream().filter(each -> each.writes.contains(entry.place())).toList();
-                // A redo counts as a new write.
-                boolean undone = writers.stream().allMatch(each -> each.reverts && !each.redoes)
-                        && item.sender != author.tab() && item.arrivedAt > writers.getLast().seen;
-                if (undone && !View.isKey(entry.place())) {
-                    require(!after.hasPlace(entry.place()), NOTHING_VANISHES, () -> "an undo has overwritten " + entry);
-                } else if (undone) {
-                    // Of several pending undos, only the last one is corrected.
-                    require(writers.size() > 1, NOTHING_VANISHES,
-                            () -> "an undo has overwritten a concurrent value of " + entry.place());
-                    overwritten.put(entry.place(), writers.getLast());
-                }
+                boolean undone = writers.stream().allMatch(each -> each.reverts) && item.sender != author.tab()
+                        && item.arrivedAt > writers.getLast().seen;
+                require(!undone || !View.isKey(entry.place()) && !after.hasPlace(entry.place()), NOTHING_VANISHES,
+                        () -> "an undo or a redo has overwritten " + entry);
             } else if (any((change, name) -> change.moves.contains(name) && !after.has(name), lineage)) {
                 item.lostBy = any((change, name) -> change.moves.contains(name), List.of(item.name)) ? author.user()
                         : null;
@@ -605,12 +597,6 @@ final class Oracle {
         }
     }
 
-    /** Checks that a page has written again what its undos have overwritten. */
-    void requireRepaired(List<Change> changes) {
-        overwritten.forEach((key, undo) -> require(!changes.contains(undo), NOTHING_VANISHES,
-                () -> "an undo has overwritten a concurrent value of " + key));
-    }
-
     /** Returns the words and values in a text. */
     static List<String> namesIn(String text) {
         return NAME.matcher(text).results().map(found -> found.group()).toList();
@@ -633,8 +619,6 @@ final class Oracle {
         View last = latest();
         excuses.forEach(excuse -> require(excuse.notice == null || reasons.contains(excuse.notice), NOTHING_STRAYS,
                 () -> "nobody was told: " + excuse.notice));
-        require(overwritten.isEmpty(), NOTHING_VANISHES,
-                () -> "an undo has overwritten a concurrent value of " + overwritten.keySet());
         for (View.Entry entry : last.entries) {
             require(items.containsKey(entry.name()), NOTHING_STRAYS, () -> "nobody has inserted [" + entry + "]");
         }

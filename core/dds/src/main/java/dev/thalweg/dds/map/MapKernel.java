@@ -49,12 +49,16 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     private final KeyedValues<MapEvent> values = new KeyedValues<>(EVENTS);
     private final ArrayDeque<MapOperation> order = new ArrayDeque<>();
-    /* The latest pending undo of each key. It stays after a rollback, because a withdrawal may put it back. */
+    /* The latest pending undo or redo of each key. It stays after a rollback, because a withdrawal may put it back. */
     private final Map<String, Undo> undos = new HashMap<>();
 
     /** A write that must not replace a concurrent one. */
     private static final class Undo {
-        final MapOperation operation;
+        /* Null after it has been dropped. */
+        @Nullable
+        MapOperation operation;
+        /* The previous one of the same key. */
+        final @Nullable Undo previous;
         /* The latest write that another client has made since. */
         @Nullable
         MapOperation remote;
@@ -62,8 +66,9 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         @Nullable
         MapOperation pending;
 
-        Undo(MapOperation operation) {
+        Undo(MapOperation operation, @Nullable Undo previous) {
             this.operation = operation;
+            this.previous = previous;
             pending = operation;
         }
     }
@@ -109,7 +114,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     @Override
     public List<MapEvent> local(MapOperation operation) {
         if (restores != null && restores.undoes > 0 && isIndependent(operation)) {
-            undos.put(key(operation), new Undo(operation));
+            undos.put(key(operation), new Undo(operation, undos.get(key(operation))));
         }
         order.addLast(operation);
         return values.local(keyed(operation));
@@ -120,18 +125,29 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         if (own) {
             values.acknowledge(keyed(operation));
             order.removeFirst();
-            if (undoOf(operation) != null) {
-                undos.remove(key(operation));
-            }
+            forget(operation);
             return List.of();
         }
-        Undo undo = isIndependent(operation) ? undos.get(key(operation)) : null;
-        if (operation instanceof MapOperation.Clear) {
-            undos.forEach((key, each) -> each.remote = new MapOperation.Delete(key));
-        } else if (undo != null) {
-            undo.remote = operation;
+        if (isIndependent(operation)) {
+            overtake(operation);
+        } else {
+            undos.keySet().forEach(key -> overtake(new MapOperation.Delete(key)));
         }
         return values.sequenced(keyed(operation));
+    }
+
+    private void overtake(MapOperation remote) {
+        for (Undo undo = undos.get(key(remote)); undo != null; undo = undo.previous) {
+            undo.remote = remote;
+        }
+    }
+
+    /* Earlier undos of the key are no longer pending if its latest one is not. */
+    private void forget(MapOperation operation) {
+        Undo undo = undoOf(operation);
+        if (undo != null && undo == undos.get(key(operation))) {
+            undos.remove(key(operation));
+        }
     }
 
     @Override
@@ -148,8 +164,12 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
      * @param events receives the changes
      */
     boolean reconcile(List<MapEvent> events) {
-        undos.forEach((key, undo) -> {
-            if (undo.remote != null) {
+        undos.forEach((key, latest) -> {
+            Undo undo = latest;
+            while (undo != null && undo.remote == null) {
+                undo = undo.previous;
+            }
+            if (undo != null) {
                 events.add(new ValueChanged(key, get(key), false));
             }
         });
@@ -161,7 +181,8 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         for (MapOperation operation : pending) {
             Undo undo = undoOf(operation);
             if (undo != null && undo.remote != null) {
-                undo.pending = Objects.equals(get(key(operation)), value(undo.remote)) ? null : undo.remote;
+                JsonValue theirs = value(undo.remote);
+                undo.pending = Objects.equals(get(key(operation)), theirs) ? null : write(operation, theirs);
                 operation = undo.pending;
                 changed = true;
             }
@@ -181,17 +202,20 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         if (undo == null || undo.pending == operation) {
             return operation;
         } else if (undo.pending == null) {
-            undos.remove(key(operation));
-        } else {
-            undos.put(key(operation), new Undo(undo.pending));
+            forget(operation);
         }
+        undo.operation = undo.pending;
+        undo.remote = null;
         return undo.pending;
     }
 
     @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
     private @Nullable Undo undoOf(MapOperation operation) {
         Undo undo = isIndependent(operation) ? undos.get(key(operation)) : null;
-        return undo != null && undo.operation == operation ? undo : null;
+        while (undo != null && undo.operation != operation) {
+            undo = undo.previous;
+        }
+        return undo;
     }
 
     @Override
@@ -213,8 +237,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         return new Withdrawal<>(this) {
             @Override
             protected MapOperation writing(MapOperation operation, @Nullable JsonValue value) {
-                String key = key(operation);
-                return value == null ? new MapOperation.Delete(key) : new MapOperation.Set(key, value);
+                return write(operation, value);
             }
         };
     }
@@ -237,6 +260,11 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     @Override
     public void check() {
         values.check();
+    }
+
+    /* Returns a new operation for the key of another one. */
+    private static MapOperation write(MapOperation other, @Nullable JsonValue value) {
+        return value == null ? new MapOperation.Delete(key(other)) : new MapOperation.Set(key(other), value);
     }
 
     private static @Nullable JsonValue value(MapOperation write) {
