@@ -20,6 +20,7 @@ final class FaultyStore implements DocumentStore {
     private volatile int losingAfter = Integer.MAX_VALUE;
     private volatile boolean damaged;
     private volatile int writes;
+    private volatile @Nullable GitObject dropped;
 
     FaultyStore(DocumentStore store) {
         this.store = store;
@@ -51,6 +52,11 @@ final class FaultyStore implements DocumentStore {
     /** Makes the next message that is read on its own invalid. */
     void damageOneMessage() {
         damaged = true;
+    }
+
+    /** Acknowledges the next write of an object without storing it. */
+    void dropOnce(GitObject object) {
+        dropped = object;
     }
 
     void lose() {
@@ -86,7 +92,11 @@ final class FaultyStore implements DocumentStore {
             failing = false;
             throw new StoreException("the disk is full");
         }
-        if (losingAfter > 0) {
+        if (dropped instanceof GitObject object && group.getFirst() instanceof StoreWrite.Put put
+                && put.objects().getFirst().id().equals(object.id())) {
+            dropped = null;
+            store.write(group.subList(1, group.size()));
+        } else if (losingAfter > 0) {
             store.write(group);
         }
         if (appends && losingAfter > 0 && losingAfter < Integer.MAX_VALUE) {

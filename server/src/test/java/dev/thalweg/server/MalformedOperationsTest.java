@@ -15,8 +15,13 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.server.ReplicaService.Writer;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.storage.GitBlob;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Which operations the service refuses in every document, and which it stores without understanding them. */
 class MalformedOperationsTest {
     private static final String SESSION = "0a0b0c0d-0000-4000-8000-000000000000";
+    private static final String BLOB_ATTACH = "{\"type\":\"blobAttach\"}";
 
     private static ReplicaService service;
     private String id;
@@ -60,7 +66,7 @@ class MalformedOperationsTest {
                 edit("missing", "{}"), group(set("first", "1"), edit(MAP, "{}")), allocation(SESSION, 7),
                 "{\"type\":\"alias\",\"contents\":{\"alias\":\"a\",\"internalId\":\"missing\"}}",
                 "{\"type\":\"attach\",\"contents\":{\"id\":\"A\",\"snapshot\":{\"entries\":[]}}}",
-                attach(SharedMap.TYPE.attributes().type()), "{\"type\":\"blobAttach\"}",
+                attach(SharedMap.TYPE.attributes().type()), BLOB_ATTACH,
                 "{\"packedContents\":\"AAAA\"}", chunk(2, 2, "}"),
                 chunk(1, 2, "{").replace("chunkedOp", "\\u0063hunkedOp"));
     }
@@ -104,14 +110,37 @@ class MalformedOperationsTest {
 
     @Test
     void anAttachmentKeepsItsContent() throws Exception {
-        String attach = "{\"type\":\"blobAttach\"}";
+        String first = upload("first");
+        String second = upload("second");
         Writer ada = service.writer(id, "ada");
-        ada.accepted(attach, "{\"localId\":\"photo\",\"blobId\":\"aaaa\"}");
-        ada.accepted(attach, "{\"localId\":\"photo\",\"blobId\":\"aaaa\"}");
-        assertThat(service.writer(id, "ben").refused(attach, "{\"localId\":\"photo\",\"blobId\":\"bbbb\"}"))
+        ada.accepted(BLOB_ATTACH, attachment("photo", first));
+        ada.accepted(BLOB_ATTACH, attachment("photo", first));
+        assertThat(service.writer(id, "ben").refused(BLOB_ATTACH, attachment("photo", second)))
                 .contains("403", "photo already has other content");
-        assertThat(service.writer(id, "ben").refused(attach, "{\"localId\":\"aaaa\",\"blobId\":\"bbbb\"}"))
-                .contains("403", "aaaa already has other content");
+        assertThat(service.writer(id, "ben").refused(BLOB_ATTACH, attachment(first, second)))
+                .contains("403", first + " already has other content");
+    }
+
+    @Test
+    void anAttachmentNeedsItsBytes() throws Exception {
+        String commit = service.store.ref(new DocumentKey(TestServer.TENANT, id), id);
+        for (String blobId : List.of(GitBlob.of("later").id(), "no id", Objects.requireNonNull(commit))) {
+            assertThat(service.writer(id, "ada").refused(BLOB_ATTACH, attachment("photo", blobId)))
+                    .contains("403", "lacks the bytes");
+        }
+        assertThat(service.operations(id)).isEmpty();
+
+        service.writer(id, "ada").accepted(BLOB_ATTACH, attachment("photo", upload("later")));
+    }
+
+    private String upload(String content) throws StoreException {
+        GitBlob blob = GitBlob.of(content);
+        service.store.write(List.of(new StoreWrite.Put(new DocumentKey(TestServer.TENANT, id), List.of(blob))));
+        return blob.id();
+    }
+
+    private static String attachment(String localId, String blobId) {
+        return JsonObject.builder().put("localId", localId).put("blobId", blobId).build().toJson();
     }
 
     @Test

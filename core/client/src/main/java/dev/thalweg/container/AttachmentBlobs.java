@@ -12,7 +12,6 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.Timers;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
@@ -21,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -39,11 +37,13 @@ import org.jspecify.annotations.Nullable;
 final class AttachmentBlobs implements PendingOp.Owner {
     private static final String REDIRECTS = ".redirectTable";
     /* A service with retention may delete an upload after a day, unless an operation refers to it by then. */
-    static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
+    private static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
 
     /** The blobs that have not been uploaded or acknowledged and have handles nevertheless, by local id. */
     final Map<String, byte[]> waiting = new LinkedHashMap<>();
 
+    /** When the service last lacked the bytes of an upload, in milliseconds; negative if it never has. */
+    double missingAt = -1;
     /** Null without a store. */
     @Nullable
     Cache cache;
@@ -87,7 +87,6 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     /** Does the same with the local id that the blob had before it was removed, or with a new one for null. */
     void upload(DocumentService service, byte[] bytes, @Nullable String name, Outcome<Handle> outcome) {
-        String clientId = submissions.container.clientId();
         service.createBlob(bytes, Outcome.then(outcome, storageId -> {
             Failure ended = closed;
             if (ended != null) {
@@ -96,13 +95,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
             }
             keep(storageId, bytes);
             String localId = name == null ? ids.uuid() : name;
-            uploads.put(localId,
-                    name == null && !stored.contains(storageId) ? outcome : Outcome.then(outcome, handle -> {
-                        if (!Objects.equals(clientId, submissions.container.clientId())) {
-                            uploadAgain(bytes);
-                        }
-                        outcome.succeeded(handle);
-                    }));
+            uploads.put(localId, outcome);
             uploadTimes.put(localId, submissions.container.services.timers().now());
             // Fluid's clients send this operation in a message of its own.
             submissions.flush();
@@ -112,9 +105,9 @@ final class AttachmentBlobs implements PendingOp.Owner {
         }));
     }
 
-    /* An erasure, which ends the connection, deletes an upload if an unused blob has the same bytes. */
-    private void uploadAgain(byte[] bytes) {
-        submissions.container.service().createBlob(bytes, Outcome.ignored());
+    /** Returns whether the service may have deleted the bytes that were uploaded at a time. */
+    boolean mayBeDeleted(double uploaded) {
+        return uploaded <= missingAt || submissions.container.services.timers().now() - uploaded > MAX_UPLOAD_MILLIS;
     }
 
     /** See {@link Container#readBlob}. */
@@ -206,14 +199,13 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     @Override
     public void resubmit(PendingOp operation) {
-        Timers timers = submissions.container.services.timers();
         Double uploaded = operation instanceof PendingOp.AttachBlob blob ? uploadTimes.get(blob.localId()) : null;
-        if (uploaded == null || timers.now() - uploaded <= MAX_UPLOAD_MILLIS) {
+        if (uploaded == null || !mayBeDeleted(uploaded)) {
             submissions.submit(operation);
         } else {
-            // No summary can be written with a blob that lacks its bytes. Later, because a store then adds it again.
-            timers.schedule(0, () -> fail(operation,
-                    Failure.temporary(0, "the upload was interrupted for more than 12 hours; repeat it")));
+            // Later, because a store then adds it again.
+            submissions.container.services.timers().schedule(0, () -> fail(operation,
+                    Failure.temporary(0, "the upload was interrupted for more than 12 hours, or erased; repeat it")));
         }
     }
 
@@ -297,11 +289,8 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     private void add(String localId, String storageId) {
-        byte[] bytes = waiting.remove(localId);
-        keep(storageId, bytes);
-        if (!stored.add(storageId) && bytes != null && submissions.container.connection.sends()) {
-            uploadAgain(bytes);
-        }
+        keep(storageId, waiting.remove(localId));
+        stored.add(storageId);
         if (!localId.equals(storageId)) {
             redirects.put(localId, storageId);
         }

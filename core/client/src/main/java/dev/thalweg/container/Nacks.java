@@ -71,6 +71,9 @@ final class Nacks {
             return;
         }
         connection.refreshToken |= worst.code() == 403;
+        if (worst.message().equals(Rebasing.MISSING_BYTES)) {
+            container.parts.blobs.missingAt = container.services.timers().now();
+        }
         if (worst.message().equals(Rebasing.OUTDATED)) {
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {

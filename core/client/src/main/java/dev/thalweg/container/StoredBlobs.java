@@ -117,8 +117,8 @@ final class StoredBlobs {
     boolean prepare() {
         while (!uploadTimes.isEmpty()) {
             String oldest = uploadTimes.keySet().iterator().next();
-            double age = container.services.timers().now() - uploadTimes.getOrDefault(oldest, 0.0);
-            if (waiting.containsKey(oldest) && age <= AttachmentBlobs.MAX_UPLOAD_MILLIS) {
+            if (waiting.containsKey(oldest)
+                    && !container.parts.blobs.mayBeDeleted(uploadTimes.getOrDefault(oldest, 0.0))) {
                 break;
             }
             // The service may have deleted its bytes. A blob that is no longer pending is skipped below.
@@ -178,7 +178,9 @@ final class StoredBlobs {
     StoredOperation uploaded(StoredOperation operation) {
         if (operation.bytes == null) {
             // The program that waited for such an upload has ended, and the service may have deleted the bytes since.
-            return operation.localId().isEmpty() || isUsed(operation.localId()) ? operation : null;
+            return operation.localId().isEmpty() || container.parts.blobs.missingAt < 0 && isUsed(operation.localId())
+                    ? operation
+                    : null;
         }
         Failure refusal = refusals.remove(operation.localId());
         if (refusal != null) {

@@ -1,8 +1,10 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaSize;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
@@ -17,6 +19,8 @@ import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.storage.GitObject;
+import dev.thalweg.storage.ObjectInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,9 +106,16 @@ final class Admission {
                     unreadable = Decision.tooLarge(e);
                 }
             }
-            decision = member.rebases() && edit != null && edit.missesCopy() ? Decision.outdated()
-                    : judge(new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable),
-                            user);
+            if (edit != null && member.rebases() && edit.missesCopy()) {
+                decision = Decision.outdated();
+            } else if (edit != null && lacksBytes(edit)) {
+                decision = member.rebases() ? new Decision.Defer(Rebasing.MISSING_BYTES, RETRY_SECONDS)
+                        : new Decision.Reject(Rebasing.MISSING_BYTES);
+            } else {
+                decision = judge(
+                        new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable),
+                        user);
+            }
         } catch (GivenUp e) {
             throw e;
         } catch (StoreException e) {
@@ -187,6 +198,20 @@ final class Admission {
         Decision decision = ask(submission, user).conclude(edit);
         decision = suggestions == null ? decision : suggestions.conclude(decision);
         return growth != null && decision instanceof Decision.Accept ? growth.get() : decision;
+    }
+
+    /* No summary could be written with such an attachment. An erasure deletes an upload if an unused one has the same bytes. */
+    private boolean lacksBytes(Replica.Batch edit) throws StoreException {
+        for (Replica.Operation operation : edit.operations()) {
+            if (operation.type().equals("blobAttach") && operation.metadata().get("blobId") instanceof JsonString id) {
+                ObjectInfo stored = GitObject.isId(id.value()) ? context.replicas().store().objectInfo(key, id.value())
+                        : null;
+                if (stored == null || !stored.kind().equals("blob")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean limited(Client client) {
