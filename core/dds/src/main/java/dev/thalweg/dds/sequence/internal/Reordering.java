@@ -41,20 +41,20 @@ public final class Reordering {
     private final List<Piece> pieces = new ArrayList<>();
 
     private final Sequence original;
-    /* The units that were removed since the mark: the runs of the original, and the names in the target. */
+    /* The units whose removal is pending or later than the mark: the runs of the original, and the names in the target. */
     private final List<Run> removed;
-    private final TreeMap<Integer, @Nullable Original> sequencedNames = new TreeMap<>();
+    private final TreeMap<Integer, @Nullable Original> targetNames = new TreeMap<>();
 
     private Reordering(Sequence original, Sequence target) {
         this.original = original;
         removed = removed(original);
         int units = 0;
         for (Run run : removed(target)) {
-            sequencedNames.put(units, target.copies.name(run, 0, 0));
+            targetNames.put(units, target.copies.name(run, Integer.MAX_VALUE, 0));
             units += run.length;
         }
         if (units != unitsBefore(null)) {
-            sequencedNames.clear();
+            targetNames.clear();
         }
     }
 
@@ -104,15 +104,15 @@ public final class Reordering {
         return parts;
     }
 
-    private static boolean isLater(Sequence sequence, @Nullable Stamp stamp) {
-        return stamp != null
-                && (stamp.pending() ? stamp.order > sequence.markedOrder : stamp.sequenceNumber > sequence.markedAt);
+    private static boolean isLater(Sequence sequence, Stamp stamp) {
+        return stamp.pending() ? stamp.order > sequence.markedOrder : stamp.sequenceNumber > sequence.markedAt;
     }
 
     private static List<Run> removed(Sequence sequence) {
         List<Run> runs = new ArrayList<>();
         for (Run run = sequence.tree.first(); run != null; run = RunTree.adjacent(run, true)) {
-            if (isLater(sequence, run.firstRemoval())) {
+            Stamp removal = run.firstRemoval();
+            if (removal != null && (removal.pending() || isLater(sequence, removal))) {
                 runs.add(run);
             }
         }
@@ -127,17 +127,18 @@ public final class Reordering {
         return units;
     }
 
-    /* Returns the name in the target of a unit whose removal is pending only in the original, or null. */
-    private @Nullable Original sequenced(Original name) {
+    /* Returns the name in the target of a unit whose removal is pending in the original, or null. */
+    private @Nullable Original earlier(Original name) {
         int distance = count + original.pendingSent;
         for (Stamp removal : original.pending) {
             Run run = distance == -name.removal() ? original.tree.find(name.position(), View.before(removal)) : null;
             if (removed.contains(run)) {
                 int unit = unitsBefore(run) + original.tree.foundOffset;
-                Map.Entry<Integer, @Nullable Original> first = sequencedNames.floorEntry(unit);
+                Map.Entry<Integer, @Nullable Original> first = targetNames.floorEntry(unit);
                 Original found = first == null ? null : first.getValue();
                 return first == null || found == null ? null
-                        : new Original(found.removal(), found.position() + unit - first.getKey(), -1, null);
+                        : new Original(found.removal() - (found.removal() < 0 ? targetCount : 0),
+                                found.position() + unit - first.getKey(), -1, null);
             }
             distance -= removal.sentCount();
         }
@@ -198,7 +199,7 @@ public final class Reordering {
         Original names = null;
         for (Original name = insert.original(); name != null; name = name.beside()) {
             // The name of a pending removal counts edits and positions.
-            Original kept = name.removal() < -count ? sequenced(name)
+            Original kept = name.removal() < -count ? earlier(name)
                     : differs && name.removal() < 0 ? pending(name) : name;
             if (kept != null) {
                 names = Original.join(names, new Original(kept.removal(), kept.position(), name.exchanged(), null));
