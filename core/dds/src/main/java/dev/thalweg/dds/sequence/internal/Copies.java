@@ -151,9 +151,7 @@ public final class Copies {
         View view = viewBefore(run.insertion, name.removal());
         long key = key(name.removal(), name.position());
         Run unit = view == null ? named(key) : sequence.tree.find(name.position(), view);
-        // A summary in a store has no names, so that its tombstones can be behind later units.
-        if (unit == null || unit.removals == null
-                || run.pending() && sequence.order.position(unit) > RunTree.shownBefore(run) + run.length) {
+        if (unit == null || unit.removals == null || isMisplaced(unit, run)) {
             follow(run, name.beside());
             if (unit == null && view == null && run.pending() && name.removal() > 0) {
                 var unused = standIn(run, key, 1);
@@ -162,6 +160,11 @@ public final class Copies {
         }
         shorten(unit, view == null ? 1 : sequence.tree.foundOffset + 1);
         sequence.order.place(unit, run);
+    }
+
+    /* A summary in a store has no names, so that its tombstones can be behind later units. */
+    private boolean isMisplaced(Run tombstone, Run run) {
+        return run.pending() && sequence.order.position(tombstone) > RunTree.shownBefore(run) + run.length;
     }
 
     /* Finds the tombstones of a name, as far as this client has them. */
@@ -265,6 +268,9 @@ public final class Copies {
         for (Run later = last.copy; later != null; later = later.copy) {
             later.overtaken = true;
         }
+        if (last.original == null && last.removedAt() != Stamp.PENDING && isMisplaced(last, copy)) {
+            LogicalOrder.link(copy.previous, last);
+        }
         connect(copy, last.copy);
         connect(last, copy);
         LogicalOrder.link(last, copy);
@@ -328,7 +334,7 @@ public final class Copies {
                         && (insert.original() == null || !named && restore.reverts(insert.original().removal()));
                 restores.replaced |= !named && !stamp.undoes && insert.content() instanceof String
                         && stamp.get(0).previous.removedAt() == sequence.window.newest;
-            } else if (stamp.size() > 0 && !(stamp.get(0).content instanceof Units)) {
+            } else if (stamp.size() > 0) {
                 restores.replaced |= !named && stamp.get(0).removedAt() == sequence.window.newest;
             }
         }

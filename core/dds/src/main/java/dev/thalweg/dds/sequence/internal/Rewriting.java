@@ -25,7 +25,7 @@ final class Rewriting {
         return in(view, stamp, sequence.positions());
     }
 
-    /* From right to left, one for each range of runs that is adjacent in the view, in the content and in its name. */
+    /* From right to left, one for each range of runs that is adjacent in the view, in the content and in its names. */
     private static List<SequenceEdit> insertions(Sequence sequence, Stamp stamp, SequenceEdit.Insert insert,
             View view) {
         List<SequenceEdit> edits = new ArrayList<>(1);
@@ -39,7 +39,8 @@ final class Rewriting {
                 Run run = runs.get(from - 1);
                 Original before = sequence.copies.name(run.original, stamp.order, edits.size());
                 if (!whole && (run.start + run.length != runs.get(from).start || RunTree.before(run, view) != position
-                        || (before == null ? name != null : !before.isFollowedBy(name, run.length)))) {
+                        || (before == null ? name != null : !before.isFollowedBy(name, run.length)
+                                || run.next != runs.get(from).original))) {
                     break;
                 }
                 name = before;
