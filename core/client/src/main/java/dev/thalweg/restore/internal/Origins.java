@@ -43,6 +43,12 @@ final class Origins {
                         earlier == entry.getKey() ? first.beside() : null);
     }
 
+    /** Returns the present position at which the element of an earlier position belongs, or 0 if it has no name. */
+    int place(int earlier) {
+        Map.Entry<Integer, Range> entry = removed.floorEntry(earlier);
+        return entry == null || name(earlier) == null ? 0 : entry.getValue().place();
+    }
+
     /** Returns the end of the elements from an earlier position on that one insertion can name, at most a limit. */
     int end(int from, int limit) {
         Original name = name(from);

@@ -33,6 +33,8 @@ final class StringRestore {
     private final Origins origins;
     /* The names of the inserted delimiters whose originals stay for other ones, by their positions. */
     private final Map<Integer, Original> exchanged = new HashMap<>();
+    /* The names of the insertions that belong behind the removal before them, by their positions. */
+    private final Map<Integer, Original> following = new HashMap<>();
 
     private StringRestore(SharedString earlier, SharedString string, Lineage lineage, Place place) {
         this.earlier = earlier;
@@ -71,7 +73,7 @@ final class StringRestore {
         boolean sameText = earlier.getLength() == string.getLength()
                 && Arrays.stream(restore.kept).noneMatch(position -> position == Alignment.NONE);
         ChannelDriver.restores(string).names = position -> restore.exchanged.getOrDefault(position,
-                restore.origins.name(position));
+                restore.following.getOrDefault(position, restore.origins.name(position)));
         string.groupOperation(restore.edits);
         // Only an interval that had sides gets them, so the clients of this document can read that.
         string.enable(WriteOption.INTERVAL_STICKINESS);
@@ -88,6 +90,7 @@ final class StringRestore {
     private void compare(Characters wanted, Characters present) {
         int start = 0;
         int next = 0;
+        int gapEnd = 0;
         for (Segment segment : earlier.getSegments(0, kept.length)) {
             JsonObject properties = wanted.properties(start);
             int end = start + segment.length();
@@ -98,6 +101,12 @@ final class StringRestore {
                     int limit = exchanged.containsKey(from) ? to : origins.end(from, end);
                     while (to < limit && kept[to] == Alignment.NONE && !exchanged.containsKey(to)) {
                         to++;
+                    }
+                    while (gapEnd < kept.length && (gapEnd < from || kept[gapEnd] == Alignment.NONE)) {
+                        gapEnd++;
+                    }
+                    if (wanted.beginsBlock(from) && !exchanged.containsKey(from)) {
+                        next += pass(from, present, next, gapEnd < kept.length ? kept[gapEnd] : present.length());
                     }
                     edits.add(new StringEdit.Insert(from, switch (segment) {
                         case Segment.Text text ->
@@ -118,6 +127,24 @@ final class StringRestore {
             start = end;
         }
         edits.add(new StringEdit.Remove(start, start + present.length() - next));
+    }
+
+    /**
+     * Removes the blocks that stand before the tombstone of a returning one, and returns their length. So clients without that
+     * tombstone get the same order as the others, and all agree where a word in one of these blocks belongs.
+     *
+     * @param from the earlier position of the returning block
+     * @param next the present position at which the rest of the gap begins
+     */
+    private int pass(int from, Characters present, int next, int gapEnd) {
+        int end = origins.place(from);
+        if (end <= next || end > gapEnd || !present.beginsBlock(next) || !present.endsBlock(end - 1)) {
+            return 0;
+        }
+        int last = from + end - next - 1;
+        edits.add(new StringEdit.Remove(from, last + 1));
+        following.put(from, Original.join(origins.name(from), new Original(-1, last, Original.BEHIND, null)));
+        return end - next;
     }
 
     /* Returns the annotation that turns some properties into others. */

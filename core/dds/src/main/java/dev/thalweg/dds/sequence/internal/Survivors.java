@@ -20,8 +20,9 @@ public final class Survivors {
      * @param earlier the position of the first one in the state that is followed
      * @param present its position now or that of its copy, or -1 if it is removed
      * @param name    the name for a copy of removed ones
+     * @param place   the present position at which removed ones belong
      */
-    public record Range(int earlier, int length, int present, boolean copied, @Nullable Original name) {}
+    public record Range(int earlier, int length, int present, boolean copied, @Nullable Original name, int place) {}
 
     private final Sequence sequence;
     private final Tracked units;
@@ -37,11 +38,21 @@ public final class Survivors {
     public List<Range> ranges() {
         List<Range> ranges = new ArrayList<>();
         int earlier = 0;
+        int place = 0;
+        Run previous = null;
         for (Run run : units.inOrder()) {
             Run last = run.newest();
+            Run left = last;
+            while (left.shown == 0 && left != previous) {
+                left = left.previous;
+            }
+            if (left != previous) {
+                place = left.parent == null ? 0 : RunTree.shownBefore(left) + left.length;
+            }
+            previous = last;
             Original name = last.shown > 0 ? null : sequence.copies.name(last, 0, 0);
             ranges.add(new Range(earlier, run.length, last.shown > 0 ? RunTree.shownBefore(last) : -1, last != run,
-                    name == null ? null : sequence.copies.withNeighbours(name, last, 0, 0)));
+                    name == null ? null : sequence.copies.withNeighbours(name, last, 0, 0), place));
             earlier += run.length;
         }
         return ranges;
