@@ -30,9 +30,10 @@ final class RecentCopies {
      * @param removal the latest removal that it names, or 0
      * @param key     the key that it writes in a map, or null
      * @param removes whether it removes elements in a tree
+     * @param divides whether it inserts a marker, such as the start of a block
      */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
-            int removal, boolean isCopy, @Nullable JsonValue key, boolean removes) {}
+            int removal, boolean isCopy, @Nullable JsonValue key, boolean removes, boolean divides) {}
 
     private final Container container;
     private final int loadedAt;
@@ -69,7 +70,7 @@ final class RecentCopies {
                 bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
                 restoresTree(operation) ? Integer.MAX_VALUE : removal(names),
                 !names.isEmpty() && names.stream().anyMatch(Original::isCopy), key(operation),
-                contents != null && has(contents.get("changeset"), "remove"));
+                contents != null && has(contents.get("changeset"), "remove"), insertsMarker(contents));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
             if (edit.removal > 0) {
@@ -90,13 +91,16 @@ final class RecentCopies {
         int removal = removal(names);
         Edit unnamed = restoresTree(operation) ? lastRemoval(path, reference) : null;
         JsonValue key = restores(operation) ? null : key(operation);
+        // A block that returns around other content would enclose a new one that was inserted at the same position.
+        boolean encloses = names.size() > 1 && insertsMarker(operation.edit());
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
             if (edit.sequenceNumber <= reference) {
                 break;
             }
             // An undo in a map yields to each write of its key, and to a clear.
-            boolean conflicts = key == null ? edit.bringsBack || edit.reference < removal || misses(edit, unnamed)
+            boolean conflicts = key == null
+                    ? edit.bringsBack || edit.reference < removal || misses(edit, unnamed) || encloses && edit.divides
                     : edit.key == null || edit.key.equals(key);
             if (conflicts && edit.path.equals(path) && !edit.clientId.equals(operation.clientId())) {
                 return OUTDATED;
@@ -186,6 +190,11 @@ final class RecentCopies {
         }
         // A resubmitted edit repeats the removed nodes that it changes.
         return reference < loadedAt || has(edit.get("changeset"), "refreshers");
+    }
+
+    private static boolean insertsMarker(@Nullable JsonObject edit) {
+        return edit != null && (edit.get("seg") instanceof JsonObject segment && segment.has("marker")
+                || has(edit.get("ops"), "marker"));
     }
 
     private static boolean has(@Nullable JsonValue value, String member) {
