@@ -153,7 +153,7 @@ final class Duplicates {
      * @param emptied the name that the cell has had since the node left
      */
     Change.@Nullable NewCell beforeCopies(@Nullable Node node, Cell cell, Name emptied, Revision revision) {
-        Cell first = firstCopy(cell, emptied, node == null ? "" : identity(node));
+        Cell first = firstCopy(cell, emptied, node);
         if (first == null) {
             return null;
         }
@@ -166,7 +166,7 @@ final class Duplicates {
     Change.NewCell beforeCopies(Change.NewCell created) {
         Cell anchor = created.anchor();
         Cell first = anchor == null || anchor.name == null || Node.isGone(anchor) ? null
-                : firstCopy(anchor, anchor.name, "");
+                : firstCopy(anchor, anchor.name, null);
         if (anchor == null || first == null) {
             return created;
         }
@@ -178,7 +178,8 @@ final class Duplicates {
      * A copy is inserted before all empty cells of its gap, wherever its original was among them. Returns the first cell
      * before an empty one that stands for a later one, or from which the copy of an element has been removed again.
      */
-    private @Nullable Cell firstCopy(Cell empty, Name emptied, String identity) {
+    private @Nullable Cell firstCopy(Cell empty, Name emptied, @Nullable Node returning) {
+        String identity = returning == null ? "" : identity(returning);
         Set<@Nullable Object> later = new HashSet<>();
         Cells cells = empty.owner.cells();
         int end = arrived.isEmpty() ? 0 : cells.position(Cells.before(empty, true));
@@ -196,7 +197,8 @@ final class Duplicates {
             later.remove(removed(left));
             if (later.contains(origins.get(left)) || (node != null
                     ? arrived.contains(node) && later.contains(identity(node))
-                    : !identity.isEmpty() && identity.equals(removed(left)) && arrived.contains(nodeOf(left)))) {
+                    : !identity.isEmpty() && identity.equals(removed(left)) && nodeOf(left) != returning
+                            && arrived.contains(nodeOf(left)))) {
                 first = left;
             }
         }
