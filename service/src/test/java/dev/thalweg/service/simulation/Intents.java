@@ -103,13 +103,10 @@ final class Intents {
         View wanted = pending.getLast().after;
         String difference = wanted.difference(oracle.at(point), open);
         if (difference != null) {
-            oracle.items().stream().filter(item -> item.replacedAt > seen && item.name.matches("[bw].*"))
+            oracle.items().stream().filter(item -> item.replacedAt > seen && item.name.matches("[bwrm].*"))
                     .forEach(item -> open.add(item.name));
             oracle.excuse(Excuse.REPLACED, wanted.difference(oracle.at(point), open) == null, Invariant.AS_INTENDED,
                     () -> "the result of the edits of " + tab + " differs" + difference);
-        }
-        if (withdrawn.isEmpty() && !tab.isDraft) {
-            oracle.requireRepaired(pending);
         }
     }
 

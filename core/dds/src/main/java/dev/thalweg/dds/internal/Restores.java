@@ -34,7 +34,7 @@ public final class Restores {
     public Function<String, @Nullable JsonValue> sequenced = key -> null;
     /** Set when both an undo of this client and an edit of another one may have brought back the same content. */
     public boolean doubled;
-    /** Set when a restore without names has replaced the text in which this client has typed meanwhile. */
+    /** Set when a restore without names has replaced the text, rows or columns that this client has edited meanwhile. */
     public boolean replaced;
     /** While this client makes a restore: returns the name for an insertion at a position. */
     public IntFunction<@Nullable Original> names = position -> null;
