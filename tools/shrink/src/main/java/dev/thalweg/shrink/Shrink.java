@@ -153,6 +153,7 @@ final class Shrink {
         Builders.rewrite(program, published);
         Failures.rewrite(program);
         Initializers.rewrite(program);
+        Factories.rewrite(program);
         ClassTable classes = ClassTable.of(program);
         Instances.rewrite(program, classes);
         Twins.merge(program, classes);

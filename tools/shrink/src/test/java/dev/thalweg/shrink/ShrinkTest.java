@@ -410,6 +410,29 @@ class ShrinkTest {
                 .containsPattern("=new \\w+\\((\\w=)?a\\(\\),a\\(\\)\\),b\\.push\\(\\w\\),\\w\\.\\w=7");
     }
 
+    @Test
+    void aConstructorThatOnlyItsFactoryCallsIsJoinedToThat() {
+        String program = RUNTIME + """
+                function a_Weir() {
+                    jl_Object.call(this);
+                    this.$height = 0;
+                }
+                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0, a_Weir, 0, jl_Object, [], 1, 0, 0, 0]);
+                let a_Weir__init_ = ($this, $height) => {
+                    $this.$height = $height;%s
+                },
+                a_Weir__init_0 = var_0 => {
+                    let var_1 = new a_Weir();
+                    a_Weir__init_(var_1, var_0);
+                    return var_1;
+                };
+                export { a_Weir__init_0 as weir };
+                """;
+        assertThat(Shrink.shrink(program.formatted(""))).containsPattern("a=>new \\w+\\(a\\)");
+        assertThat(Shrink.shrink(program.formatted("if (console.log($this)) return; console.log(1);")))
+                .doesNotContainPattern("new \\w+\\(a\\)");
+    }
+
     /**
      * Of four classes with one field, two are equal; one has a method, one occurs in a type check, one holds a number.
      */
