@@ -15,6 +15,7 @@ import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
@@ -144,6 +145,32 @@ final class ContainerPast implements ReplicaPast {
     @Override
     public void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException {
         read(message, operation -> Garbage.uses(operation, references()::reach));
+    }
+
+    @Override
+    public Set<String> unreferencedAttachments(Set<String> storageIds) {
+        Set<String> names = unreferenced();
+        names.removeIf(name -> {
+            String storageId = container.parts.blobs.find(name);
+            return storageId == null || storageId.equals(name) || !storageIds.contains(storageId);
+        });
+        return names;
+    }
+
+    @Override
+    public void recall(SequencedMessage message, Consumer<String> attached, Consumer<String> used)
+            throws ProtocolException {
+        read(message, operation -> {
+            References.mentions(operation.envelope().toJson(), used);
+            if (operation.metadata().get("localId") instanceof JsonString name) {
+                attached.accept(name.value());
+            }
+        });
+    }
+
+    @Override
+    public void keep(String localId) {
+        references().reach(localId);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,20 @@ public interface ReplicaPast {
 
     /** Keeps the structures and attachments that a later message uses. Messages must be passed in order. */
     void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException;
+
+    /** Returns the local ids of the attachments that nothing refers to, and that have one of some storage ids. */
+    Set<String> unreferencedAttachments(Set<String> storageIds);
+
+    /**
+     * Reads a message up to the point of this replica. These must be passed in order, and before any later one.
+     *
+     * @param attached receives the local ids of the attachments that it adds
+     * @param used     receives what can be the id of a structure or an attachment to which it refers
+     */
+    void recall(SequencedMessage message, Consumer<String> attached, Consumer<String> used) throws ProtocolException;
+
+    /** Keeps an attachment although nothing refers to it. */
+    void keep(String localId);
 
     /** Applies the next message, for {@link #lastUseOfDeleted}. No summary can be written afterwards. */
     void follow(SequencedMessage message) throws ProtocolException;

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -172,6 +173,7 @@ final class HistoryRewrite {
             follow(following, point);
         }
         reload = past.erase(entries) ? Reload.REQUIRED : null;
+        newAttachments(past, point, complete).forEach(past::keep);
         LogReader later = new LogReader(store, key, point, head);
         for (LoggedMessage message = later.next(); message != null; message = later.next()) {
             past.keepWhatIsUsedBy(message.read());
@@ -191,6 +193,38 @@ final class HistoryRewrite {
             commits.put(summary.id(), previous);
         }
         return point;
+    }
+
+    /**
+     * Returns the recent attachments to which nothing has ever referred. The edits with their handles may be pending.
+     *
+     * @param complete the sequence number after which the log has all messages
+     */
+    private Set<String> newAttachments(ReplicaPast past, int point, int complete)
+            throws StoreException, ProtocolException {
+        Set<String> uploads = UnusedObjects.recentUploads(store, key);
+        Set<String> candidates = past.unreferencedAttachments(uploads);
+        if (candidates.isEmpty()) {
+            return candidates;
+        }
+        Set<String> attached = new HashSet<>();
+        Version first = chain.getFirst();
+        if (first.sequenceNumber() >= complete && first.commit().parents().equals(ERASED)) {
+            // An earlier erasure has kept these. Other summaries can also have deleted ones.
+            attached.addAll(states.load(first.id(), first.sequenceNumber(), first.sequenceNumber())
+                    .unreferencedAttachments(uploads));
+        }
+        LogReader log = new LogReader(store, key, complete, point);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            try {
+                past.recall(message.read(), attached::add, candidates::remove);
+            } catch (ProtocolException unreadable) {
+                // It may refer to any of those so far.
+                attached.clear();
+            }
+        }
+        candidates.retainAll(attached);
+        return candidates;
     }
 
     private ErasurePoint pointFrom(int from) throws StoreException, ProtocolException {

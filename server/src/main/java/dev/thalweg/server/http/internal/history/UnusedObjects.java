@@ -85,9 +85,14 @@ final class UnusedObjects {
         throw new StoreException("the named versions of " + key + " were changed " + ATTEMPTS + " times meanwhile");
     }
 
+    /** Returns the ids of the objects that were uploaded within the last day. */
+    static Set<String> recentUploads(ManagedStore store, DocumentKey key) throws StoreException {
+        return new HashSet<>(store.uploads(key, System.currentTimeMillis() - UPLOAD_MILLIS));
+    }
+
     /* Blobs come first: after an interruption, only their trees tell that they are no pending uploads. */
     private List<String> unused(Set<String> used) throws StoreException {
-        Set<String> pending = new HashSet<>(store.uploads(key, System.currentTimeMillis() - UPLOAD_MILLIS));
+        Set<String> pending = recentUploads(store, key);
         List<String> blobs = new ArrayList<>();
         List<String> others = new ArrayList<>();
         ObjectSet former = new ObjectSet(store, key);
