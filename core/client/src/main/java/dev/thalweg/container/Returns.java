@@ -302,6 +302,7 @@ final class Returns {
         }
         Container container = replay.result().container;
         StoredBlobs.makeReadable(container, unsent);
+        container.parts.blobs.cache = current.parts.blobs.cache;
         container.dispose();
         return container;
     }

@@ -257,7 +257,10 @@ public final class StoredContainer {
                 closed(closed.failure());
             } else if (event instanceof ContainerEvent.ConnectionChanged change
                     && change.state() == ConnectionState.CONNECTED && helped == null) {
-                blobs.retain(container.parts.blobs.storageIds().values(), () -> {});
+                // Work that is or will be returned can have attachments that the service has removed.
+                if (copy.returned.isEmpty() && !container.dirty()) {
+                    blobs.retain(container.parts.blobs.storageIds().values(), () -> {});
+                }
                 if (container.writable()) {
                     others.send();
                 }
