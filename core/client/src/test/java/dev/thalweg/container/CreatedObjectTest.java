@@ -55,9 +55,7 @@ class CreatedObjectTest {
     void begin() {
         get(own, SharedTree.TYPE).initialize(SCHEMA, new TreeContent.Fields("form", Map.of()));
         rig.service.advance(20_000);
-        if (concurrency != Concurrency.ONLINE) {
-            own.disconnect();
-        }
+        leaveIfOffline();
     }
 
     private static TreeContent newAddress(String street, String city, TreeContent contact, String... tags) {
@@ -100,6 +98,12 @@ class CreatedObjectTest {
             address(own).get("tags").insert(0, List.of(TreeContent.of("mine")));
         });
         own.flush();
+    }
+
+    private UndoRedoStackManager trackUndo() {
+        UndoRedoStackManager undo = new UndoRedoStackManager(own);
+        undo.track(get(own, SharedTree.TYPE));
+        return undo;
     }
 
     private void reconnect() {
@@ -164,8 +168,7 @@ class CreatedObjectTest {
 
     @Test
     void keepsTheOtherFieldsIfTheCreationIsUndoneLater() {
-        UndoRedoStackManager undo = new UndoRedoStackManager(own);
-        undo.track(get(own, SharedTree.TYPE));
+        UndoRedoStackManager undo = trackUndo();
         create(other, newAddress("", "Ulm", null));
         create(own, newAddress("Ring 1", "", null));
         rig.service.advance(20_000);
@@ -180,8 +183,7 @@ class CreatedObjectTest {
 
     @Test
     void followsAnUndoOfALaterEdit() {
-        UndoRedoStackManager undo = new UndoRedoStackManager(own);
-        undo.track(get(own, SharedTree.TYPE));
+        UndoRedoStackManager undo = trackUndo();
         create(other, newAddress("", "Ulm", null));
         create(own, newAddress("Ring 1", "", null));
         for (String key : List.of("street", "city")) {
@@ -196,8 +198,7 @@ class CreatedObjectTest {
 
     @Test
     void leavesTheOtherObjectIfTheCreationWasUndone() {
-        UndoRedoStackManager undo = new UndoRedoStackManager(own);
-        undo.track(get(own, SharedTree.TYPE));
+        UndoRedoStackManager undo = trackUndo();
         create(other, newAddress("", "Ulm", null));
         create(own, newAddress("Ring 1", "", null));
         undo.undoOperation();
@@ -209,8 +210,7 @@ class CreatedObjectTest {
     @ParameterizedTest
     @ValueSource(strings = {"redo", "redo online", "create"})
     void hasTheFieldsOfBothAfterAnUndoOfTheCreation(String next) {
-        UndoRedoStackManager undo = new UndoRedoStackManager(own);
-        undo.track(get(own, SharedTree.TYPE));
+        UndoRedoStackManager undo = trackUndo();
         create(other, newAddress("", "Ulm", null));
         createWithTag(next.equals("create") ? "wrong" : "Ring 1");
         undo.undoOperation();
@@ -226,6 +226,80 @@ class CreatedObjectTest {
         reconnect();
 
         assertSettlesAs("[Ulm, Ring 1, [mine]]");
+    }
+
+    /* Returns the undo stack after a creation that the service has acknowledged. */
+    private UndoRedoStackManager createOnline(Runnable creation) {
+        UndoRedoStackManager undo = trackUndo();
+        own.connect();
+        creation.run();
+        rig.service.advance(20_000);
+        return undo;
+    }
+
+    private void leaveIfOffline() {
+        if (concurrency != Concurrency.ONLINE) {
+            own.disconnect();
+        }
+    }
+
+    @Test
+    void keepsTheOtherFieldsIfItIsUndoneAndBegunAgain() {
+        UndoRedoStackManager undo = createOnline(() -> create(own, newAddress("Ring", "", null)));
+        leaveIfOffline();
+        address(other).set("city", TreeContent.of("Ulm"));
+        address(other).get("tags").insert(0, List.of(TreeContent.of("theirs")));
+        other.flush();
+        undo.undoOperation();
+        createWithTag("Ring 2");
+        reconnect();
+
+        assertSettlesAs("[Ulm, Ring 2, [mine, theirs]]");
+    }
+
+    @Test
+    void forgetsAnUndoneFieldIfNobodyElseHasEdited() {
+        UndoRedoStackManager undo = createOnline(() -> create(own, newAddress("wrong", "", null)));
+        leaveIfOffline();
+        undo.undoOperation();
+        create(own, newAddress("", "Ulm", null));
+        reconnect();
+
+        assertSettlesAs("[Ulm, , []]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Markt"})
+    void aRedoFillsTheBlankFieldsOfTheOtherObject(String street) {
+        UndoRedoStackManager undo = createOnline(() -> createWithTag("Ring 1"));
+        undo.undoOperation();
+        rig.service.advance(20_000);
+        leaveIfOffline();
+        create(other, newAddress(street, "Ulm", null, "theirs"));
+        undo.redoOperation();
+        reconnect();
+
+        assertSettlesAs("[Ulm, " + (street.isEmpty() ? "Ring 1" : street) + ", [mine, theirs]]");
+    }
+
+    @Test
+    void aRedoBringsInnerNodesAndTheirLaterEdits() {
+        UndoRedoStackManager undo = createOnline(() -> create(own, newAddress("", "", newContact("Ada", ""))));
+        undo.undoOperation();
+        rig.service.advance(20_000);
+        leaveIfOffline();
+        create(other, newAddress("", "Ulm", null));
+        undo.redoOperation();
+        address(own).get("contact").set("phone", TreeContent.of("123"));
+        own.flush();
+        rig.service.advance(20_000);
+        own.connect();
+        assertSettlesAs("[Ulm, [Ada, 123], , []]");
+
+        undo.undoOperation();
+        assertSettlesAs("[Ulm, [Ada, ], , []]");
+        undo.undoOperation();
+        assertSettlesAs("[Ulm, , []]");
     }
 
     @Test

@@ -2,19 +2,18 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the nodes that pending commits {@linkplain Restores#creates create} into those that another client has put into the
- * same slots. The forest shows the trunk.
+ * same slots, and so the nodes that an undo or a redo brings back. The forest shows the trunk.
  */
 final class Creations {
     /* What a form writes to a required field whose control is empty. */
@@ -39,33 +38,44 @@ final class Creations {
         boolean changed = false;
         // For the slot of each merged creation, the steps that have taken its place.
         Map<@Nullable Place, List<Step>> merged = new HashMap<>();
-        Set<@Nullable Place> written = new HashSet<>();
+        // For each slot with an earlier step, whether one of these takes effect.
+        Map<@Nullable Place, Boolean> written = new HashMap<>();
         for (Commit commit : pending) {
+            boolean reverts = commit.yields && commit.undoes > 0;
+            Map<@Nullable Place, @Nullable Node> replaced = new HashMap<>();
+            if (reverts && commit.inverse != null) {
+                commit.inverse.forEach(inverse -> replaced.put(inverse.place(), inverse.node()));
+            }
             for (Change change : commit.changes) {
                 for (Step step : new ArrayList<>(change.steps)) {
                     Change writes = new Change();
                     List<Step> earlier = merged.get(step.target);
-                    if (commit.yields && commit.undoes > 0 && earlier != null) {
+                    Node other = current.apply(step.target) instanceof Slot slot ? slot.node : null;
+                    if (reverts && earlier != null) {
                         for (Step each : earlier) {
                             writes.steps.add(new Step(Step.SET,
                                     step.node == null ? Objects.requireNonNull(each.target).node : each.node,
                                     each.target, commit.revision.fresh()));
                         }
-                    } else if (commit.yields && commit.undoes == 0 && !written.contains(step.target)
-                            && current.apply(step.target) instanceof Slot slot
-                            && merge(step.node, slot.node, writes, commit.revision)) {
+                    } else if (commit.yields
+                            && (reverts ? !written.containsKey(step.target) && replaced.get(step.target) == null
+                                    : !written.getOrDefault(step.target, false))
+                            && merge(step.node, other, writes, commit)) {
                         merged.put(step.target, writes.steps);
-                        change.builds.clear();
+                        change.builds.removeIf(name -> name.built == step.node);
                         change.builds.addAll(writes.builds);
-                        commit.yields = false;
-                        List<Inverse> inverse = new ArrayList<>();
+                        commit.yields = reverts;
+                        List<Inverse> inverse = new ArrayList<>(commit.inverse == null ? List.of() : commit.inverse);
+                        inverse.removeIf(each -> each.place() == step.target);
                         for (Step each : writes.steps) {
                             inverse.add(new Inverse(Objects.requireNonNull(each.target).node, each.target));
                         }
                         commit.inverse = inverse;
                     } else {
                         merged.remove(step.target);
-                        written.add(step.target);
+                        // Overwrites drops an undo whose object another client has edited.
+                        written.put(step.target, written.getOrDefault(step.target, false) || !reverts
+                                || duplicates.overwrites.isUnchanged(other, replaced.get(step.target), commit));
                         continue;
                     }
                     change.steps.remove(step);
@@ -77,9 +87,12 @@ final class Creations {
         return changed;
     }
 
-    /* Moves the fields that are not blank from a new node to another one. Returns false unless that can stand for it. */
-    private boolean merge(@Nullable Node own, @Nullable Node other, Change writes, Revision revision) {
-        if (own == null || other == null || own.value() != null || !own.type().equals(other.type())
+    /*
+     * Writes the fields of a node to another one. They replace values only if they are new and not blank. Returns false unless
+     * the other node can stand for it.
+     */
+    private boolean merge(@Nullable Node own, @Nullable Node other, Change writes, Commit commit) {
+        if (own == null || other == null || own == other || own.value() != null || !own.type().equals(other.type())
                 || own.kind() != TreeNode.Kind.OBJECT && own.size() > 0) {
             return false;
         }
@@ -87,16 +100,40 @@ final class Creations {
         for (Slot slot : own.filledSlots()) {
             Node child = Objects.requireNonNull(slot.node);
             Slot target = other.slot(slot.key);
-            if (!merge(child, target.node, writes, revision) && !slot.key.equals(duplicates.identifierKey(own))
-                    && (target.node == null || !BLANK.contains(Contents.toJson(child).toJson()))) {
-                Name name = revision.fresh();
-                own.fill(slot, null);
+            if (!merge(child, target.node, writes, commit) && !slot.key.equals(duplicates.identifierKey(own))
+                    && (target.node == null || !isBlank(child) && (commit.undoes == 0 || isBlank(target.node)))) {
+                Name name = commit.revision.fresh();
+                if (commit.undoes == 0) {
+                    own.fill(slot, null);
+                } else {
+                    child = copy(child);
+                }
                 child.place = target;
                 name.built = child;
                 writes.builds.add(name);
-                writes.steps.add(new Step(Step.SET, child, target, revision.fresh()));
+                writes.steps.add(new Step(Step.SET, child, target, commit.revision.fresh()));
             }
         }
         return true;
+    }
+
+    private static boolean isBlank(Node node) {
+        return BLANK.contains(Contents.toJson(node).toJson());
+    }
+
+    /* Other clients know a node that has been in the document, and no operation can move it to another slot. */
+    private Node copy(Node node) {
+        JsonValue value = node.value();
+        Node copy = value == null ? node.emptyCopy() : Node.leaf(node.type(), value);
+        counterparts.put(node, copy);
+        Cell last = null;
+        for (Node child : node.children()) {
+            if (child.place instanceof Slot slot) {
+                copy.put(slot.key, copy(child));
+            } else {
+                last = copy.put(last, copy(child));
+            }
+        }
+        return copy;
     }
 }
