@@ -14,10 +14,13 @@ import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a string its earlier text, markers, properties and intervals. The result equals the earlier string in each
@@ -33,8 +36,8 @@ final class StringRestore {
     private final Origins origins;
     /* The names of the inserted delimiters whose originals stay for other ones, by their positions. */
     private final Map<Integer, Original> exchanged = new HashMap<>();
-    /* The names of the insertions that belong behind the removal before them, by their positions. */
-    private final Map<Integer, Original> following = new HashMap<>();
+    /* One for each insertion among the edits. */
+    private final List<@Nullable Original> names = new ArrayList<>();
 
     private StringRestore(SharedString earlier, SharedString string, Lineage lineage, Place place) {
         this.earlier = earlier;
@@ -72,8 +75,8 @@ final class StringRestore {
                 .forEach(label -> before.put(label, string.getIntervalCollection(label).intervals()));
         boolean sameText = earlier.getLength() == string.getLength()
                 && Arrays.stream(restore.kept).noneMatch(position -> position == Alignment.NONE);
-        ChannelDriver.restores(string).names = position -> restore.exchanged.getOrDefault(position,
-                restore.following.getOrDefault(position, restore.origins.name(position)));
+        Iterator<@Nullable Original> names = restore.names.iterator();
+        ChannelDriver.restores(string).names = position -> names.hasNext() ? names.next() : null;
         string.groupOperation(restore.edits);
         // Only an interval that had sides gets them, so the clients of this document can read that.
         string.enable(WriteOption.INTERVAL_STICKINESS);
@@ -105,14 +108,16 @@ final class StringRestore {
                     while (gapEnd < kept.length && (gapEnd < from || kept[gapEnd] == Alignment.NONE)) {
                         gapEnd++;
                     }
-                    if (wanted.beginsBlock(from) && !exchanged.containsKey(from)) {
-                        next += pass(from, present, next, gapEnd < kept.length ? kept[gapEnd] : present.length());
-                    }
-                    edits.add(new StringEdit.Insert(from, switch (segment) {
+                    int passed = passed(wanted, from, present, next,
+                            gapEnd < kept.length ? kept[gapEnd] : present.length());
+                    names.add(exchanged.getOrDefault(from, origins.name(from)));
+                    edits.add(new StringEdit.Insert(from + passed, switch (segment) {
                         case Segment.Text text ->
                                 new Segment.Text(text.text().substring(from - start, to - start), properties);
                         case Segment.Marker marker -> new Segment.Marker(marker.refType(), properties);
                     }));
+                    edits.add(new StringEdit.Remove(from, from + passed));
+                    next += passed;
                 } else {
                     while (to < end && kept[to] == kept[to - 1] + 1
                             && present.properties(kept[to]) == present.properties(match)) {
@@ -130,21 +135,18 @@ final class StringRestore {
     }
 
     /**
-     * Removes the blocks that stand before the tombstone of a returning one, and returns their length. So clients without that
-     * tombstone get the same order as the others, and all agree where a word in one of these blocks belongs.
+     * Returns how many characters of a gap stand before the tombstone of an insertion. It goes behind them, so that clients
+     * with and without that tombstone agree where concurrent edits belong. What is typed into a removed block must not enter
+     * another one.
      *
-     * @param from the earlier position of the returning block
+     * @param from the earlier position of the insertion
      * @param next the present position at which the rest of the gap begins
      */
-    private int pass(int from, Characters present, int next, int gapEnd) {
-        int end = origins.place(from);
-        if (end <= next || end > gapEnd || !present.beginsBlock(next) || !present.endsBlock(end - 1)) {
-            return 0;
-        }
-        int last = from + end - next - 1;
-        edits.add(new StringEdit.Remove(from, last + 1));
-        following.put(from, Original.join(origins.name(from), new Original(-1, last, Original.BEHIND, null)));
-        return end - next;
+    private int passed(Characters wanted, int from, Characters present, int next, int gapEnd) {
+        int end = exchanged.containsKey(from) ? next : Math.min(origins.place(from), gapEnd);
+        boolean fits = end > next && (wanted.beginsBlock(from) ? present.beginsBlock(next) && present.endsBlock(end - 1)
+                : IntStream.range(next, end).noneMatch(present::isDelimiter));
+        return fits ? end - next : 0;
     }
 
     /* Returns the annotation that turns some properties into others. */
