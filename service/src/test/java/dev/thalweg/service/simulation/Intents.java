@@ -161,7 +161,7 @@ final class Intents {
             // The service checks what was written to a removed card when that comes back.
             return world.changes.stream()
                     .anyMatch(other -> other.invalid && (!Collections.disjoint(other.touched, change.context)
-                            || change.reverts && !Collections.disjoint(other.context, change.adds)));
+                            || change.reverts && !Collections.disjoint(withLastPlaces(other), change.adds)));
         }
         Set<String> concurrent = oracle.touched(change.seen, world.head(), (number, author) -> author.tab() != tab);
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
@@ -174,6 +174,15 @@ final class Intents {
         boolean suggests = refusal.role() == Role.REVIEWER && change.suggests && !overtaken;
         return change.parts.stream().anyMatch(
                 part -> refusal.locked() && !part.equals(Board.COMMENTS) || !suggests && !refusal.role().mayEdit(part));
+    }
+
+    /* Another user may have moved its card before that was removed. */
+    private Set<String> withLastPlaces(Change change) {
+        Set<String> names = new HashSet<>(change.context);
+        change.touched.stream().map(oracle::item).filter(item -> item != null && item.lastPoint >= 0)
+                .forEach(item -> oracle.at(item.lastPoint).entries.stream()
+                        .filter(entry -> entry.name().equals(item.name)).forEach(entry -> names.add(entry.place())));
+        return names;
     }
 
     /*

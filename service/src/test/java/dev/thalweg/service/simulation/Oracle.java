@@ -511,7 +511,10 @@ final class Oracle {
             removals.forEach((name, change) -> change.removes.remove(name));
             // An item that returns with its column leaves a later undo of its own removal to come.
             Map<String, Change> causes = new HashMap<>();
+            // So does one that the move of another page has brought back.
             come.forEach(entry -> cause(ordered, after.lineage(entry), before, change -> change.adds)
+                    .filter(cause -> !any((change, name) -> change.tab != cause.tab && change.moves.contains(name)
+                            && change.tab == author.tab(), after.lineage(entry)))
                     .ifPresent(change -> causes.put(entry.name(), change)));
             causes.forEach((name, change) -> change.adds.remove(name));
         }
@@ -581,10 +584,10 @@ final class Oracle {
         for (View view : points.subMap(points.floorKey(from), true, to, true).values()) {
             view.entries.forEach(entry -> shown.addAll(List.of(entry.name(), entry.place())));
         }
-        // A later restore writes the cells of its point, also into a line that is removed while it is on its way.
+        // A later restore has the values of its point, also if a removal of their line or an upgrade overtakes it.
         for (Operation operation : operations.subMap(from, false, to, true).values()) {
             if (operation.author.restore() instanceof Restore restore) {
-                at(restore.point).without(at(restore.seen)).stream().filter(entry -> entry.part().equals(Board.MATRIX))
+                at(restore.point).without(at(restore.seen)).stream().filter(View.Entry::isValue)
                         .forEach(entry -> shown.add(entry.name()));
             }
         }
