@@ -54,7 +54,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     /** A write that must not replace a concurrent one. */
     private static final class Undo {
-        /* Null after it has been dropped. */
+        /* Null after it has been dropped. Previous ones can still be pending then. */
         @Nullable
         MapOperation operation;
         /* The previous one of the same key. */
@@ -125,7 +125,10 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         if (own) {
             values.acknowledge(keyed(operation));
             order.removeFirst();
-            forget(operation);
+            Undo undo = undoOf(operation);
+            if (undo != null && undo == undos.get(key(operation))) {
+                undos.remove(key(operation));
+            }
             return List.of();
         }
         if (isIndependent(operation)) {
@@ -139,14 +142,6 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
     private void overtake(MapOperation remote) {
         for (Undo undo = undos.get(key(remote)); undo != null; undo = undo.previous) {
             undo.remote = remote;
-        }
-    }
-
-    /* Earlier undos of the key are no longer pending if its latest one is not. */
-    private void forget(MapOperation operation) {
-        Undo undo = undoOf(operation);
-        if (undo != null && undo == undos.get(key(operation))) {
-            undos.remove(key(operation));
         }
     }
 
@@ -201,8 +196,6 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         Undo undo = undoOf(operation);
         if (undo == null || undo.pending == operation) {
             return operation;
-        } else if (undo.pending == null) {
-            forget(operation);
         }
         undo.operation = undo.pending;
         undo.remote = null;
