@@ -283,6 +283,45 @@ class CreatedObjectTest {
     }
 
     @Test
+    void severalRedosGoToAnObjectThatHasArrived() {
+        UndoRedoStackManager undo = createOnline(() -> createWithTag("Ring 1"));
+        List<Runnable> later = List.of(() -> address(own).get("tags").insert(1, List.of(TreeContent.of("more"))),
+                () -> address(own).set("contact", newContact("Ada", "")),
+                () -> address(own).get("contact").set("phone", TreeContent.of("123")));
+        later.forEach(own::runTransaction);
+        for (int i = 0; i <= later.size(); i++) {
+            undo.undoOperation();
+        }
+        rig.service.advance(20_000);
+        create(other, newAddress("", "Ulm", null, "theirs"));
+        rig.service.advance(20_000);
+        leaveIfOffline();
+
+        while (undo.canRedo()) {
+            assertThat(undo.redoOperation().skipped()).isEmpty();
+        }
+        reconnect();
+
+        assertSettlesAs("[Ulm, [Ada, 123], Ring 1, [theirs, mine, more]]");
+    }
+
+    @Test
+    void anUndoneRemovalLeavesTheOtherObjectAsItIs() {
+        UndoRedoStackManager undo = createOnline(
+                () -> create(own, newAddress("Ring 1", "Bonn", newContact("Ada", ""))));
+        form(own).remove("address");
+        rig.service.advance(20_000);
+        leaveIfOffline();
+        create(other, newAddress("", "Ulm", null));
+        rig.service.advance(20_000);
+
+        undo.undoOperation();
+        reconnect();
+
+        assertSettlesAs("[Ulm, , []]");
+    }
+
+    @Test
     void aRedoBringsInnerNodesAndTheirLaterEdits() {
         UndoRedoStackManager undo = createOnline(() -> create(own, newAddress("", "", newContact("Ada", ""))));
         undo.undoOperation();

@@ -2,6 +2,7 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** An edit or a transaction of any client. */
 public final class Commit {
     static final int NEVER = Integer.MAX_VALUE;
+    private static final JsonValue FIELDS = JsonValue.of("fields");
     /** The reference of the trunk, which has seen every sequenced commit. */
     static final int TRUNK = NEVER - 1;
 
@@ -61,6 +63,8 @@ public final class Commit {
     int restores;
     /** Whether it keeps the values which others have written since: as an undo or a redo, or see {@link Restores#creates}. */
     boolean yields;
+    /** Whether it {@linkplain Restores#creates creates} an object for its fields, or undoes or redoes such a commit. */
+    boolean creates;
     /** The number of commits that this client had received when it made this one. */
     int received;
     /** While it is pending: whether it or an earlier one was dropped and kept, see {@link Repetition}. */
@@ -90,7 +94,19 @@ public final class Commit {
         if (channel.creates && revertible()) {
             channel.creates = false;
             yields = true;
+            creates = true;
         }
+    }
+
+    /** Returns the value of {@link Restores#YIELDS} in its operation, or null. */
+    @Nullable
+    JsonValue writeYields() {
+        return !yields ? null : creates && undoes > 0 ? FIELDS : JsonValue.of(true);
+    }
+
+    void readYields(JsonObject operation) {
+        yields = operation.has(Restores.YIELDS);
+        creates = FIELDS.equals(operation.get(Restores.YIELDS));
     }
 
     /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */

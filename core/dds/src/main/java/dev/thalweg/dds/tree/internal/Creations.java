@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the nodes that pending commits {@linkplain Restores#creates create} into those that another client has put into the
- * same slots, and so the nodes that an undo or a redo brings back. The forest shows the trunk.
+ * same slots, also when they are redone. The forest shows the trunk.
  */
 final class Creations {
     /* What a form writes to a required field whose control is empty. */
@@ -58,9 +58,9 @@ final class Creations {
                                     each.target, commit.revision.fresh()));
                         }
                     } else if (commit.yields
-                            && (reverts ? !written.containsKey(step.target) && replaced.get(step.target) == null
+                            && (reverts ? commit.creates && !written.containsKey(step.target)
                                     : !written.getOrDefault(step.target, false))
-                            && merge(step.node, other, writes, commit)) {
+                            && merge(step.node, other, writes, commit.revision, reverts)) {
                         merged.put(step.target, writes.steps);
                         change.builds.removeIf(name -> name.built == step.node);
                         change.builds.addAll(writes.builds);
@@ -87,11 +87,12 @@ final class Creations {
         return changed;
     }
 
-    /*
-     * Writes the fields of a node to another one. They replace values only if they are new and not blank. Returns false unless
-     * the other node can stand for it.
+    /**
+     * Adds the writes that give a node the fields of another one. Returns false unless it can stand for that one.
+     *
+     * @param returns whether the own node has been in the document. Its fields then replace only blank ones
      */
-    private boolean merge(@Nullable Node own, @Nullable Node other, Change writes, Commit commit) {
+    boolean merge(@Nullable Node own, @Nullable Node other, Change writes, Revision revision, boolean returns) {
         if (own == null || other == null || own == other || own.value() != null || !own.type().equals(other.type())
                 || own.kind() != TreeNode.Kind.OBJECT && own.size() > 0) {
             return false;
@@ -100,18 +101,18 @@ final class Creations {
         for (Slot slot : own.filledSlots()) {
             Node child = Objects.requireNonNull(slot.node);
             Slot target = other.slot(slot.key);
-            if (!merge(child, target.node, writes, commit) && !slot.key.equals(duplicates.identifierKey(own))
-                    && (target.node == null || !isBlank(child) && (commit.undoes == 0 || isBlank(target.node)))) {
-                Name name = commit.revision.fresh();
-                if (commit.undoes == 0) {
-                    own.fill(slot, null);
-                } else {
+            if (!merge(child, target.node, writes, revision, returns) && !slot.key.equals(duplicates.identifierKey(own))
+                    && (target.node == null || !isBlank(child) && (!returns || isBlank(target.node)))) {
+                Name name = revision.fresh();
+                if (returns) {
                     child = copy(child);
+                } else {
+                    own.fill(slot, null);
                 }
                 child.place = target;
                 name.built = child;
                 writes.builds.add(name);
-                writes.steps.add(new Step(Step.SET, child, target, commit.revision.fresh()));
+                writes.steps.add(new Step(Step.SET, child, target, revision.fresh()));
             }
         }
         return true;

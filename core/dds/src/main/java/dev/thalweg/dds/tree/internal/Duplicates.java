@@ -23,6 +23,8 @@ final class Duplicates {
     private static final int MIN_GARBAGE = 64;
 
     final Overwrites overwrites = new Overwrites();
+    /** For the removed nodes whose redo has merged them into those of another client, these. */
+    final Map<Node, @Nullable Node> merged = new HashMap<>();
     private final Timeline timeline;
     private final Forest forest;
     private final Retention retention;
@@ -76,6 +78,7 @@ final class Duplicates {
             origins.keySet().removeIf(cell -> !isNeeded() || Node.isGone(cell));
             revived.removeIf(node -> !isNeeded() || !node.exists());
             overwrites.editedAt.keySet().removeIf(node -> !isNeeded() || isFreed(node.climb(null, false)));
+            merged.keySet().removeIf(node -> !isNeeded() || isFreed(node.climb(null, false)));
             survivors = size();
         }
     }
@@ -85,7 +88,7 @@ final class Duplicates {
     }
 
     private int size() {
-        return arrived.size() + revived.size() + overwrites.editedAt.size();
+        return arrived.size() + revived.size() + merged.size() + overwrites.editedAt.size();
     }
 
     /**
@@ -141,8 +144,20 @@ final class Duplicates {
         return found;
     }
 
+    /** Returns the node in the document that has received the content of a removed one, or null. */
+    @Nullable
+    Node mergedInto(Node node) {
+        Node other = merged.get(node);
+        return other == null || node.value() != null || forest.inDocument(node) || !forest.inDocument(other) ? null
+                : other;
+    }
+
     /** Returns the copy of a removed node, or else that node. */
     Node current(Node node) {
+        Node other = mergedInto(node);
+        if (other != null) {
+            return other;
+        }
         String identity = node.value() != null || forest.inDocument(node) ? "" : identity(node);
         return identity.isEmpty() ? node : arrived().getOrDefault(identity, node);
     }

@@ -18,11 +18,10 @@ import org.jspecify.annotations.Nullable;
  * are taken back, and their net effect becomes the commit.
  */
 public final class Editor {
-    /** The commit that the edits undo or redo, or null. */
-    @Nullable
-    Commit reverted;
-    /** See {@link Commit#yields}. */
-    boolean yields;
+    /* The commit that the edits undo or redo, or null. */
+    private @Nullable Commit reverted;
+    /* See Commit.yields. */
+    private boolean yields;
     /** The nodes that stand for the content of the next edit, or null to build them. */
     @Nullable
     Node reused;
@@ -202,7 +201,11 @@ public final class Editor {
             back(0, 0, 0, 0, 0);
             for (Inverse inverse : steps) {
                 Place place = inverse.place();
-                if (place instanceof Cell cell && cell.name != null) {
+                Node array = place instanceof Cell ? duplicates.mergedInto(place.owner) : null;
+                if (array != null) {
+                    place = create(Change.NewCell.of(array,
+                            array.size() == 0 ? null : array.cells().filled(array.size() - 1), revision.fresh()));
+                } else if (place instanceof Cell cell && cell.name != null) {
                     Change.NewCell created = duplicates.beforeCopies(inverse.node(), cell, cell.name, revision);
                     place = created == null ? cell : create(created);
                 } else if (place instanceof Slot slot) {
@@ -210,6 +213,9 @@ public final class Editor {
                 }
                 int kind = place == null ? Step.DETACH : place instanceof Cell ? Step.PLACE : Step.SET;
                 Node node = inverse.node();
+                if (node != null && place instanceof Slot && !node.exists()) {
+                    build(node, place, revision.fresh());
+                }
                 apply(new Step(kind, place == null && node != null ? duplicates.current(node) : node, place,
                         revision.fresh()));
             }
@@ -235,7 +241,10 @@ public final class Editor {
         }
     }
 
-    /* Leaves out the slots that have another value by now. The others get what the commit has really replaced. */
+    /*
+     * Leaves out the slots that have another value by now. The others get what the commit has really replaced. The redo of a
+     * creation fills the blank fields of the object that another client has created since.
+     */
     private List<Inverse> keepingOthers(Commit commit, List<Inverse> steps) {
         Map<@Nullable Place, Step> writes = new LinkedHashMap<>();
         commit.steps().forEach(step -> writes.put(step.target, step));
@@ -246,6 +255,11 @@ public final class Editor {
                 kept.add(inverse);
             } else if (duplicates.overwrites.isUnchanged(current(slot).node, write.node, commit)) {
                 kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
+            } else if (write.node == null && commit.creates) {
+                Change fields = new Change();
+                var unused = new Creations(duplicates, duplicates.merged).merge(inverse.node(), current(slot).node,
+                        fields, revision, true);
+                fields.steps.forEach(step -> kept.add(new Inverse(step.node, step.target)));
             }
         }
         return kept;
@@ -273,6 +287,14 @@ public final class Editor {
                 back(logged, builds, cells, steps, required);
             }
         }
+    }
+
+    /** Ends the edits, and gives them to a commit. */
+    void finish(Commit commit) {
+        commit.changes = finish();
+        commit.reverts = reverted;
+        commit.yields = yields;
+        commit.creates = reverted != null && reverted.creates;
     }
 
     /** Takes the edits back and returns their net effect. */

@@ -327,9 +327,7 @@ public final class TreeKernel
         } finally {
             editor = null;
         }
-        commit.changes = running.finish();
-        commit.reverts = running.reverted;
-        commit.yields = running.yields;
+        running.finish(commit);
         commit.made(host().restores(), duplicates.overwrites);
         if (commit.changes.isEmpty()) {
             return null;
@@ -388,7 +386,7 @@ public final class TreeKernel
         }
         TreeOperation operation = new TreeOperation(json, commit);
         commit.operation = operation;
-        commit.yields = json.has(Restores.YIELDS);
+        commit.readYields(json);
         // A later undo from the store needs what its user has seen.
         Inverse.of(commit);
         if (operation.has("refreshers")) {
@@ -719,7 +717,7 @@ public final class TreeKernel
                 .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
                 .put("changeset", new JsonArray(changeset))
                 .put("version", repetition.anyStale() ? STALE_VERSION : VERSION)
-                .putIfPresent(Restores.YIELDS, commit.yields ? JsonValue.of(true) : null)
+                .putIfPresent(Restores.YIELDS, commit.writeYields())
                 .putIfPresent(Restores.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
         return commit.operation;
     }
