@@ -165,6 +165,9 @@ export abstract class Field {
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
         if (changed && this.#refused && (this.#isStored() || !waits && !this.focused)) {
             [this.#typed, this.#problem, this.#refused] = [false, undefined, false];
+        } else if (this.#problem === INCOMPLETE && slot && !slot.missing) {
+            // Another user has created the object, perhaps with a value of this field.
+            this.#problem = UNFINISHED;
         }
         if (slot && !this.#typed) {
             this.showStored(slot, changed);

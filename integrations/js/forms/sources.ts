@@ -53,6 +53,8 @@ export interface Slot {
     readonly empty?: { readonly value: null | undefined } | undefined;
     /** Whether it cannot be set, like an identifier. */
     readonly fixed?: boolean;
+    /** Whether its object does not exist yet. */
+    readonly missing?: boolean;
     get(): unknown;
     /** @param entered gives the other fields of an object that must be created first */
     set(value: unknown, entered?: Entered): void;
@@ -157,6 +159,7 @@ function missingSlot(node: Node, prefix: string, name: string, format: Format | 
     const full = prefix + name;
     return member(owner.info, rest.at(-1)!) && {
         ...declarationOf(owner, rest.at(-1)!, format),
+        missing: true,
         get: () => undefined,
         set(value, entered) {
             // The objects on the way to this field are needed even if they are optional.

@@ -74,9 +74,11 @@ class FormsIT {
 
     record Contact(String name, String phone, Optional<String> mail, Optional<List<Payment>> pays) {}
 
+    record Delivery(int days, String note) {}
+
     record Order(String title, Optional<BigDecimal> budget, Optional<LocalDate> due, boolean urgent, Priority priority,
             Payment payment, Handle notes, List<Line> lines, List<Payment> accepted, Optional<Instant> call,
-            Address address, Optional<Contact> contact) {}
+            Address address, Optional<Contact> contact, Optional<Delivery> delivery) {}
 
     record Parts(TypedTree<Order> order, SharedMap extras, DocumentObjects objects) {}
 
@@ -145,7 +147,7 @@ class FormsIT {
             notes.insertText(0, "ring\r\nfirst");
             parts.order().initialize(new Order("Tools", Optional.empty(), Optional.empty(), false, Priority.LOW,
                     Payment.CARD, parts.objects().handle(notes), List.of(new Line(null, "saw", 1)), List.of(),
-                    Optional.empty(), new Address("Ulm"), Optional.empty()));
+                    Optional.empty(), new Address("Ulm"), Optional.empty(), Optional.empty()));
         }).join();
         SENT.clear();
     }
@@ -692,6 +694,30 @@ class FormsIT {
         ada.evaluate(controls);
         assertThat(control(ada, "contact.name")).hasValue("Depot");
         assertThat(control(ada, "contact.phone")).hasValue("0731");
+    }
+
+    @Test
+    void anOptionalObjectKeepsAWaitingValueWhileItsCreatorUndoesAndRetypes() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate("""
+                () => document.forms[0].insertAdjacentHTML("beforeend",
+                    `<input name="delivery.days" type="number"> <input name="delivery.note">`)"""));
+        String problem = "text => document.forms[0].elements['delivery.note'].validationMessage.includes(text)";
+        enter(control(bob, "delivery.note"), "Gate 2");
+        bob.waitForFunction(problem, "related fields");
+        enter(control(ada, "delivery.days"), "3");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "")));
+        bob.waitForFunction(problem, "not saved yet");
+        ada.waitForFunction("!container.dirty");
+        ada.evaluate("container.disconnect(), container.undo()");
+        enter(control(ada, "delivery.days"), "5");
+        control(bob, "delivery.note").press("Enter");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2")));
+
+        ada.evaluate("container.connect()");
+
+        awaitStored(Order::delivery, Optional.of(new Delivery(5, "Gate 2")));
     }
 
     @ParameterizedTest
