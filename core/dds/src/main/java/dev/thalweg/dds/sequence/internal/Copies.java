@@ -271,6 +271,10 @@ public final class Copies {
         if (last.original == null && last.removedAt() != Stamp.PENDING && isMisplaced(last, copy)) {
             LogicalOrder.link(copy.previous, last);
         }
+        // An undo from a store must not bring back a withdrawn insertion either.
+        if (last.pending() && copy.insertion.size() == 1) {
+            copy.insertion.original = last;
+        }
         connect(copy, last.copy);
         connect(last, copy);
         LogicalOrder.link(last, copy);
