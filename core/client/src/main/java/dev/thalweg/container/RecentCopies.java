@@ -88,7 +88,8 @@ final class RecentCopies {
         }
         // A client that has not seen a removal may have edited or removed the same units.
         String path = operation.path();
-        int removal = removal(names);
+        // An overtaken edit has the reference 0, and may precede a removal that is no longer recent.
+        int removal = restoresTree(operation) ? 1 : removal(names);
         Edit unnamed = restoresTree(operation) ? lastRemoval(path, reference) : null;
         JsonValue key = restores(operation) ? null : key(operation);
         // A block that returns around other content would enclose a new one that was inserted at the same position.
