@@ -352,7 +352,8 @@ final class Connection {
             throw new IllegalStateException("the document is detached: attach it first");
         }
         stopTimer();
-        idle &= container.submissions.count() == 0 && whenWriting.isEmpty();
+        // The batch of a merge can have lost all its edits, and is sent nevertheless.
+        idle &= container.submissions.count() == 0 && whenWriting.isEmpty() && !container.merging;
         Attempt opening = new Attempt(idle);
         attempt = opening;
         change(ConnectionState.CONNECTING, reason);
