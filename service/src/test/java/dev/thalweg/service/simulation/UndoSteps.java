@@ -198,9 +198,12 @@ final class UndoSteps {
                     && !shown.equals(entry.changes.getLast().after.valueAt(place)) ? shown : null;
         }
         Oracle.Item hidden = oracle.item(oracle.at(item.arrivedAt - 1).valueAt(place));
-        return redo || item.sender != tab || hidden == null || hidden.sender == tab || entry.changes.size() > 1
-                || hidden.arrivedAt <= entry.edit.seen || tab.intents.concurrent(item.arrivedAt).contains(place) ? null
-                        : hidden.name;
+        // A value that has returned has not replaced the one before it in its own step.
+        boolean hides = item.sender == tab && item.lastPoint < 0 && hidden != null && hidden.sender != tab
+                && hidden.arrivedAt > entry.edit.seen;
+        return redo || !hides || entry.changes.size() > 1 || tab.intents.concurrent(item.arrivedAt).contains(place)
+                ? null
+                : hidden.name;
     }
 
     private static void permit(Change change, Entry entry, boolean redo) {
