@@ -30,6 +30,21 @@ export function withValidText(transaction: Transaction, policy: Policy): readonl
     return invalid.length === 0 ? [transaction] : [transaction, { changes: invalid, sequential: true }];
 }
 
+/** Lets a drop move the text that it deletes. CodeMirror inserts that from the start of the drag, but others can edit it meanwhile. */
+export function withPresentText(transaction: Transaction): readonly TransactionSpec[] {
+    if (!transaction.isUserEvent("move.drop")) {
+        return [transaction];
+    }
+    let [moved, start, end] = ["", 0, 0];
+    transaction.changes.iterChangedRanges((from, to, newFrom, newTo) => {
+        moved += transaction.startState.sliceDoc(from, to);
+        [start, end] = newFrom < newTo ? [newFrom, newTo] : [start, end];
+    });
+    const selection = EditorSelection.range(start, start + moved.length);
+    return moved === transaction.newDoc.sliceString(start, end) ? [transaction]
+        : [transaction, { changes: { from: start, to: end, insert: moved }, selection, sequential: true }];
+}
+
 function splitsLineEnd(doc: Lines, position: number): boolean {
     return position > 0 && doc.sliceString(position - 1, position + 1) === "\r\n";
 }

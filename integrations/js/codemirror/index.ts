@@ -12,7 +12,7 @@ import { cleanText, type Span } from "../internal/blocks.js";
 import { caretElement, selectionColor, type RemoteCursor } from "../internal/cursors.js";
 import { Policy } from "../internal/safe.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
-import { editsOf, lineEndsAtCarets, withValidText, withWholeLineEnds } from "./changes.js";
+import { editsOf, lineEndsAtCarets, withPresentText, withValidText, withWholeLineEnds } from "./changes.js";
 
 export type { BindingOptions as CollaborationOptions, Text } from "../internal/binding.js";
 export type { User } from "../internal/cursors.js";
@@ -53,6 +53,8 @@ export function collaboration(options: BindingOptions): Extension {
         }),
         EditorState.transactionFilter.of((transaction) => withValidText(transaction, policy)),
         EditorState.transactionFilter.of(withWholeLineEnds),
+        // The last filter runs first.
+        EditorState.transactionFilter.of(withPresentText),
         EditorView.atomicRanges.of(lineEndsAtCarets),
         EditorView.updateListener.of(({ view }) => view.plugin(plugin)?.write()),
         keymap.of([
@@ -159,6 +161,7 @@ class Connection implements PluginValue {
     constructor(private readonly view: EditorView, options: BindingOptions, policy: Policy, readOnly: boolean) {
         this.binding = new Binding(options, {
             dom: view.contentDOM,
+            followsDrags: true,
             policy,
             changed: (edits) => this.#changed(edits),
             selection: () => (this.#outdated ? undefined : view.state.selection.main),

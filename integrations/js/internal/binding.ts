@@ -2,9 +2,10 @@
 
 import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
-import { NULL_PREFIX } from "./blocks.js";
+import { NULL_PREFIX, type Span } from "./blocks.js";
 import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
+import { guardDrop } from "./drops.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { hash } from "./hash.js";
 import type { ContentOptions, Policy } from "./safe.js";
@@ -53,6 +54,8 @@ export interface BoundEditor {
     readonly dom: EventTarget;
     /** Where to report suggestions, if the editor cannot show them. */
     readonly policy?: Policy | undefined;
+    /** Whether a drop within the editor moves the text as others have changed it during the drag. Otherwise it is cancelled then. */
+    readonly followsDrags?: boolean;
     /** Shows a change that did not come from {@link Binding.apply}: that of another user, of the program, or of undo. */
     changed(edits: readonly Edit[]): void;
     selection(): TextSelection | undefined;
@@ -126,6 +129,7 @@ export class Binding {
     #composing = false;
     /* Whether the present composition has made an edit. */
     #composed = false;
+    #endDrag: (() => void) | undefined;
 
     constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
@@ -196,6 +200,12 @@ export class Binding {
         this.#listen("pointerdown", () => this.#caret?.confirmed());
         this.#listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
         this.#listen("focusin", () => this.selectionChanged());
+        this.#listen("dragstart", (event) => (this.#endDrag = guardDrop(event, () => this.#selectedText(), editor.followsDrags ? editor.dom : undefined)));
+    }
+
+    #selectedText(): string {
+        const { anchor = 0, head = 0 } = this.#selection() ?? {};
+        return (this.text.contents(Math.min(anchor, head), Math.max(anchor, head)) as Span[]).map(({ insert }) => insert).join("");
     }
 
     #checked<Edits extends readonly Edit[]>(edits: Edits): Edits {
@@ -433,6 +443,7 @@ export class Binding {
 
     destroy(): void {
         this.#ends.splice(0).forEach((end) => end());
+        this.#endDrag?.();
         this.#cursors?.close();
         this.#caret?.forget();
         this.#undo.close();

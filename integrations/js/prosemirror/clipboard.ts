@@ -10,6 +10,7 @@ import { isStruck } from "../suggestions/inherited.js";
 import { marksOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import type { Connection } from "./connection.js";
+import { dragCopies, draggedNode } from "./dragging.js";
 import type { Excerpt } from "./moves.js";
 import { isCell } from "./tables.js";
 import type { Unit } from "./units.js";
@@ -68,12 +69,6 @@ function plainText({ content }: Slice): string {
 /* Pasting changes white space and the blocks at the ends. */
 const withoutSpaces = (text: string) => text.replace(/\s/g, "");
 const signature = ({ content }: Slice) => withoutSpaces(content.textBetween(0, content.size, "", ({ type }) => `<${type.name}>`));
-
-function dragCopies(view: EditorView, event: DragEvent): boolean {
-    let copies: boolean | undefined;
-    view.someProp("dragCopies", (test) => void (copies ||= test(event)));
-    return copies ?? (/Mac|iP/.test(navigator.platform) ? event.altKey : event.ctrlKey);
-}
 
 export function clipboardProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
     const { text } = suggester;
@@ -144,10 +139,10 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
             cut: copy,
             drop(view, event) {
                 const { dragging } = view;
-                const content = dragging && selected((dragging as { node?: Selection }).node ?? view.state.selection);
+                const content = dragging && selected(draggedNode(view) ?? view.state.selection);
                 if (content) {
                     const moves = !dragCopies(view, event);
-                    // A program can let the user drag something else than the selection. Others may have edited it meanwhile.
+                    // A program can let the user drag something else than the selection.
                     if (moves && dragging.move || [content.whole, content.copy].some((each) => signature(each) === signature(dragging.slice))) {
                         move = moves && !suggester.suggesting() ? content.source : undefined;
                         queueMicrotask(() => (move = undefined));

@@ -11,6 +11,7 @@ import { transformPosition } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
 import type { Suggester } from "../internal/suggested.js";
 import type { Edit } from "../thalweg-local.js";
+import type { Drag } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { taggedUnits, type Excerpt, type Paste } from "./moves.js";
 import { replaceChildren } from "./steps.js";
@@ -23,6 +24,7 @@ export interface PluginState {
     readonly steps: readonly Step[];
     readonly undoable: boolean;
     readonly cursors: DecorationSet;
+    readonly drag?: Drag | undefined;
     readonly connection: () => Connection | undefined;
 }
 
@@ -48,6 +50,7 @@ export class Connection {
         };
         this.binding = new Binding(options, {
             dom: view.dom,
+            followsDrags: true,
             policy: suggester ? undefined : policy,
             changed: (edits) => this.#receive(edits),
             selection: () => {

@@ -12,6 +12,7 @@ import { acceptedOf, baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import { clipboardProps } from "./clipboard.js";
 import { Connection, key, type PluginState } from "./connection.js";
+import { followDrag, prepareDrop } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
 import { inputProps, isUnwanted } from "./struck.js";
@@ -47,8 +48,9 @@ export function collaboration(options: CollaborationOptions): Plugin {
             init: () => ({ base: undefined, steps: [], undoable: true, cursors: DecorationSet.empty, connection: () => connection }),
             apply(tr, value, before) {
                 const cursors = tr.getMeta(key) as DecorationSet | undefined;
+                const drag = tr.docChanged ? followDrag(value.drag, connection?.view, tr, before) : value.drag;
                 if (cursors) {
-                    return { ...value, base: tr.doc, steps: [], undoable: true, cursors };
+                    return { ...value, base: tr.doc, steps: [], undoable: true, cursors, drag };
                 }
                 if (!tr.docChanged) {
                     return value;
@@ -59,6 +61,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
                     steps: [...steps, ...tr.steps],
                     undoable: undoable && (tr.getMeta("addToHistory") !== false || steps.length > 0),
                     cursors: value.cursors.map(tr.mapping, tr.doc),
+                    drag,
                     connection: value.connection,
                 };
             },
@@ -77,6 +80,9 @@ export function collaboration(options: CollaborationOptions): Plugin {
             decorations: (state) => key.getState(state)?.cursors,
             handleDOMEvents: {
                 ...props?.handleDOMEvents,
+                drop(view, event) {
+                    return prepareDrop(key.getState(view.state)?.drag, view, event) || props?.handleDOMEvents?.drop?.call(this, view, event);
+                },
                 beforeinput(view, event) {
                     const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
                     if (command) {
