@@ -58,9 +58,11 @@ export const input = {
         }
     },
 
+    /** @param target a position, or a function that runs during the drag and returns one */
     async drag({ view }, target, ctrlKey = false) {
         const dataTransfer = transfer();
-        for (const [type, pos] of [["dragstart", view.state.selection.from], ["drop", target]]) {
+        for (const [type, place] of [["dragstart", view.state.selection.from], ["drop", target]]) {
+            const pos = typeof place === "function" ? await place() : place;
             view.posAtCoords = () => ({ pos, inside: -1 });
             fire(view, new window.Event(type, OPTIONS), { dataTransfer, ctrlKey });
         }

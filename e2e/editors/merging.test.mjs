@@ -66,6 +66,13 @@ const scenarios = [
         doc(mergedSales("north", "south", "west"))],
     ["merge cells of the last column; type in the second", doc(sales, "end"), run("|20", mergeWithNext("vert")), type("40|", "X"),
         doc(table(["north", "10", cellWith({ rowspan: 2 }, "20", "40", "X")], ["south", "30"]), "end")],
+    ...[0, 1, 2].map((x) => [`merge cells of column ${x + 1}; delete the upper row`, doc(table([..."abc"], [..."def"], [..."ghi"])),
+        run(`|${"abc"[x]}`, mergeWithNext("vert")), run("|a", deleteRow),
+        doc(table(["", "", ""].with(x, cellWith({ rowspan: 2 }, "def"[x])), [..."def"].toSpliced(x, 1), [..."ghi"]))]),
+    ["delete the first row of a merged cell; add a column", doc(table([cellWith({ rowspan: 2 }, "a"), "b"], ["c"], ["d", "e"])),
+        run("|b", deleteRow), run("|e", addColumnAfter), doc(table(["a", "", ""], ["", "", ""], ["", "c", ""], ["d", "e", ""]))],
+    ["delete the first row of a merged cell; add a paragraph in its second", doc(mergedSales("north")), run("|10", deleteRow), run("3|0", splitBlock),
+        doc(table(["north", cell("3", "0"), "40"]))],
     ["both insert a table", doc("one", "end"), insertTable, insertTable, doc("one", table(["", ""], ["", ""]), table(["", ""], ["", ""]), "end")],
 ];
 

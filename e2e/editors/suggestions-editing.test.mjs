@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { input } from "./dom.mjs";
 import { getHTMLFromFragment } from "@tiptap/core";
+import { NodeSelection } from "@tiptap/pm/state";
 import { ThalwegClient } from "thalweg/full";
 import { readDocument } from "thalweg/prosemirror";
 import { checkShown, stateOf } from "./review-oracle.mjs";
@@ -83,6 +84,46 @@ for (const how of ["cut and paste", "dragging"]) {
         }
         await expect("<p></p><p>SoupPlum tart</p>", "<p></p><p>SoupPear tart</p>");
         assert.deepEqual(ada.suggestions.list().map(({ author }) => author.id), ["reviewer"]);
+    });
+}
+
+for (const [name, suggests, ...expected] of [
+    ["an editor's", false, "<p></p><p>SoupPlum tart</p>", "<p></p><p>SoupPlum jam tart</p>"],
+    ["a suggested", true, MENU, "<p></p><p>SoupPlum jam tart</p>"],
+]) {
+    test(`${name} drop has what another user has suggested during the drag`, async (t) => {
+        const { ada, reviewer, expect } = await open(t, MENU);
+        ada.suggestions.suggesting = suggests;
+        await ada.at("|Plum", "tart|");
+        await input.drag(ada.editor, async () => {
+            await reviewer.at("|tart");
+            await reviewer.type("jam ");
+            await reviewer.at("|Soup");
+            return positionOf(ada.editor.state, "Soup|");
+        });
+        await expect(...expected);
+    });
+}
+
+for (const [name, edit, expected] of [
+    ["typed in", (editor) => editor.commands.insertContent("!"), "<p>Tea</p><p>Soup</p><p>Pl!um</p>"],
+    ["given another type", (editor) => editor.commands.setHeading({ level: 1 }), "<p>Tea</p><p>Soup</p><h1>Plum</h1><p></p>"],
+    ["deleted", (editor) => editor.commands.deleteRange({ from: 5, to: 11 }), "<p>Tea</p><p>Soup</p>"],
+]) {
+    test(`a drag handle moves a block that another user has ${name} meanwhile`, async (t) => {
+        const { ada, reviewer: bob, expect } = await open(t, "<p>Tea</p><p>Plum</p><p>Soup</p>", "bob");
+        const { view } = ada.editor;
+        bob.suggestions.suggesting = false;
+        await ada.at("|Tea", "Tea|");
+        await input.drag(ada.editor, async () => {
+            const node = NodeSelection.create(view.state.doc, 5);
+            view.dragging = { slice: node.content(), move: true, node };
+            await bob.at("Pl|um");
+            edit(bob.editor);
+            await bob.at("|Soup");
+            return view.state.doc.content.size;
+        });
+        await expect(...Array(2).fill(expected));
     });
 }
 
@@ -183,6 +224,30 @@ for (const [command, accepted, undone] of [
         await expect(PRICES, undone);
     });
 }
+
+async function withMergedCell(t) {
+    const opened = await open(t, tableOf(["Tea", "4"], ["5"], ["Cake", "7"]).replace("<td>", '<td rowspan="2">'));
+    await opened.reviewer.at("|4");
+    opened.reviewer.editor.commands.deleteRow();
+    return opened;
+}
+
+test("a suggested deletion of the first row of a merged cell allows other edits of the table", async (t) => {
+    const { ada, expect } = await withMergedCell(t);
+    await ada.at("Tea|");
+    await ada.type("s");
+    await ada.at("5|");
+    ada.editor.commands.addRowAfter();
+    await expect(tableOf(["Teas", "4"], ["5"], ["", ""], ["Cake", "7"]), tableOf(["Teas", "5"], ["", ""], ["Cake", "7"]));
+});
+
+test("deleting the struck first row of a merged cell leaves the other rows", async (t) => {
+    const { ada } = await withMergedCell(t);
+    await ada.at("|4");
+    ada.editor.commands.deleteRow();
+    ada.suggestions.declineAll();
+    assert.equal(ada.editor.state.doc.textContent, "Tea5Cake7End");
+});
 
 test("typing in a cell leaves a suggested join of its paragraphs", async (t) => {
     const { ada, reviewer, expect } = await open(t, tableOf(["<p>Tea</p><p>pot</p>"]));

@@ -1,5 +1,6 @@
 // Computes the attribute `$in` of the blocks of an editor.
 
+import { Mapping, type Step } from "prosemirror-transform";
 import { continued, sharedDepth, type Enclosure } from "../internal/blocks.js";
 import type { Attributes } from "../thalweg-local.js";
 import type { Place } from "./read.js";
@@ -14,13 +15,28 @@ export function storedEntries(lines: readonly Line[]): Map<Place, Enclosure | un
 
 const kindOf = ({ node }: Place) => (isCell(node.type) ? "cell" : node.type);
 
+const isRow = ({ node }: Place) => node.type.spec.tableRole === "row";
+
+/** Returns for each row of the new version that steps have left in place the same row of the old one. */
+export function keptRows(before: readonly Line[], after: readonly Line[], steps: readonly Step[]): Map<Place, Place> {
+    const rowsOf = (lines: readonly Line[]) => [...new Set(lines.flatMap(({ path }) => path.filter(isRow)))];
+    const rows = new Map(rowsOf(after).map((row) => [row.position, row]));
+    const mapping = new Mapping(steps.map((step) => step.getMap()));
+    return new Map(rowsOf(before).flatMap((old) => {
+        const { pos, deleted } = mapping.mapResult(old.position);
+        return !deleted && rows.has(pos) ? [[rows.get(pos)!, old] as const] : [];
+    }));
+}
+
 /**
  * Returns for each container of the new version the id and the stored attributes of the old one that its blocks were in.
  * Other rows and columns get new ids, also pasted ones.
  *
  * @param newTableId the same for tables, if they get one
+ * @param rows the result of {@link keptRows}. Such a row does not inherit from a cell that has moved into it
  */
-export function inheritedEntries(lines: readonly Line[], newId: () => string, newTableId?: () => string): Map<Place, Enclosure | undefined> {
+export function inheritedEntries(lines: readonly Line[], newId: () => string, newTableId?: () => string,
+    rows?: ReadonlyMap<Place, Place>): Map<Place, Enclosure | undefined> {
     const entries = new Map<Place, Enclosure | undefined>();
     const parents = new Map<Place, readonly Place[]>();
     const taken = new Set<Place>();
@@ -33,7 +49,7 @@ export function inheritedEntries(lines: readonly Line[], newId: () => string, ne
             // Of nested containers of one kind, the outermost corresponds to the outermost.
             const rank = path.slice(0, depth).filter((other) => kindOf(other) === kindOf(place)).length;
             const old = origin.path.filter((other) => kindOf(other) === kindOf(place))[rank];
-            if (old && !taken.has(old)) {
+            if (old && !taken.has(old) && (rows?.get(place) ?? old) === old) {
                 taken.add(old);
                 entries.set(place, origin.stored!.leaf.entries[origin.path.indexOf(old)]);
             }
@@ -42,7 +58,7 @@ export function inheritedEntries(lines: readonly Line[], newId: () => string, ne
     const tables = new Map<Place, Place[]>();
     for (const [place, path] of parents) {
         const entry = entries.get(place);
-        if (place.node.type.spec.tableRole === "row" && !entry) {
+        if (isRow(place) && !entry) {
             entries.set(place, { type: "", id: newId() });
         } else if (place.node.type.spec.tableRole === "table") {
             tables.set(place, []);

@@ -35,8 +35,8 @@ export function followDrag(last: Drag | undefined, view: EditorView | undefined,
     const isNode = source instanceof NodeSelection;
     const drag = last?.slice === slice ? last : { slice, original: source.content(), isNode, node: isNode ? source : undefined };
     const start = drag.node && tr.mapping.mapResult(drag.node.from);
-    // Changing the attributes of a node replaces its start.
-    const remains = start && !(start.deleted && tr.mapping.map(drag.node!.to, -1) <= start.pos) && tr.doc.nodeAt(start.pos)?.type === drag.node!.node.type;
+    // Changing the type or the attributes of a node replaces its start.
+    const remains = start && tr.mapping.map(drag.node!.to, -1) > start.pos && tr.doc.nodeAt(start.pos)?.isBlock === drag.node!.node.isBlock;
     return { ...drag, node: remains ? NodeSelection.create(tr.doc, start.pos) : undefined };
 }
 

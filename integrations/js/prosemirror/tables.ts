@@ -28,20 +28,28 @@ export const colspan = ({ attrs }: { readonly attrs: Attrs }): number => (attrs.
 export const rowspan = ({ attrs }: { readonly attrs: Attrs }): number => (attrs.rowspan as number | undefined) ?? 1;
 const drafts = (parent: Draft) => parent.children.filter((child): child is Draft => !("nodeSize" in child));
 
+const idOf = (cell: Draft, index: number) => cell.entry?.id ?? String(index);
+
 /* Cells keep their stored order, so a column that a row has out of order appears twice. */
 function mergeColumns(rows: readonly Draft[], columnOf: Map<Draft, Column>): Column[] | undefined {
     const columns: Column[] = [];
+    // Concurrent edits can leave rows that have no column in common.
+    const longest = rows.map(drafts).reduce((most, cells) => (cells.length > most.length ? cells : most), []);
+    const ranks = new Map<string | undefined, number>(longest.map((cell, i) => [idOf(cell, i), i]));
     for (const row of rows) {
         let previous = -1;
         let next = 0;
         for (const [i, cell] of drafts(row).entries()) {
-            const id = cell.entry?.id ?? String(i);
+            const id = idOf(cell, i);
             let index = previous + 1;
             while (index < columns.length && columns[index]!.id !== id) {
                 index++;
             }
             if (index === columns.length) {
                 index = Math.min(next, columns.length);
+                while ((ranks.get(columns[index]?.id) ?? Infinity) < (ranks.get(id) ?? -1)) {
+                    index++;
+                }
                 if (index === columns.length || columns[index]!.id !== undefined) {
                     columns.splice(index, 0, ...Array.from({ length: colspan(cell) }, () => ({})));
                 }

@@ -8,7 +8,7 @@ import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
 import { existenceTags, formatTags } from "../suggestions/inherited.js";
 import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
-import { containersOfLines, inheritedEntries, mergedCells, storedEntries, withUnknown } from "./containers.js";
+import { containersOfLines, inheritedEntries, keptRows, mergedCells, storedEntries, withUnknown } from "./containers.js";
 import { markerLength, type Mirror, type Region, type Revision } from "./mirror.js";
 import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.js";
 import { readInline } from "./read.js";
@@ -176,7 +176,7 @@ class Comparison {
         this.moves = moved.size > 0;
         this.#before = before.units;
         this.#after = after.units;
-        const entries = inheritedEntries(after.lines, randomId, randomId);
+        const entries = inheritedEntries(after.lines, randomId, randomId, keptRows(before.lines, after.lines, steps));
         this.#containers = new Map([...containersOfLines(before.lines, storedEntries(before.lines)), ...containersOfLines(after.lines, entries)]);
         this.#merged = mergedCells(before.units, after.lines, entries);
     }

@@ -59,7 +59,23 @@ final class Tables {
         return fits(width);
     }
 
+    private String id(List<List<Block>> row, int index) {
+        return Objects.requireNonNullElse(cell(row.get(index)).id(), Integer.toString(index));
+    }
+
+    /* Returns the index of each id in the longest row. Concurrent edits can leave rows that have no column in common. */
+    private Map<@Nullable String, Integer> ranks() {
+        List<List<Block>> longest = rows.stream().reduce(List.of(),
+                (most, row) -> row.size() > most.size() ? row : most);
+        Map<@Nullable String, Integer> ranks = new HashMap<>();
+        for (int i = 0; i < longest.size(); i++) {
+            ranks.put(id(longest, i), i);
+        }
+        return ranks;
+    }
+
     private boolean mergeColumns() {
+        Map<@Nullable String, Integer> ranks = ranks();
         Map<Container, Column> found = new HashMap<>();
         Set<String> ids = new HashSet<>();
         for (List<List<Block>> row : rows) {
@@ -72,13 +88,17 @@ final class Tables {
                 if (!fits(columns.size())) {
                     continue;
                 }
-                String id = Objects.requireNonNullElse(cell.id(), Integer.toString(i));
+                String id = id(row, i);
                 int index = ids.add(id) ? columns.size() : previous + 1;
                 while (index < columns.size() && !id.equals(columns.get(index).id)) {
                     index++;
                 }
                 if (index == columns.size()) {
                     index = Math.min(next, columns.size());
+                    int rank = ranks.getOrDefault(id, -1);
+                    while (index < columns.size() && ranks.getOrDefault(columns.get(index).id, rank) < rank) {
+                        index++;
+                    }
                     if (index == columns.size() || columns.get(index).id != null) {
                         for (int count = cell.span("colspan"); count > 0; count--) {
                             columns.add(index, new Column());
