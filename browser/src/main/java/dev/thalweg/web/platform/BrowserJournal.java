@@ -237,7 +237,8 @@ public final class BrowserJournal implements Journal {
 
     /*
      * WebKit suspends a page in the back/forward cache together with its transactions, which then block those of all other
-     * pages. So such a page aborts them and closes its connection. If it is shown again, `run` retries them.
+     * pages. So such a page aborts them and closes its connection. If it is shown again, `run` retries them. WebKit
+     * can lose the event `abort` of a suspended page, so a timer reports that.
      */
     @JSBody(params = {"name", "opened", "failed"}, script = """
             try {
@@ -252,7 +253,9 @@ public final class BrowserJournal implements Journal {
                 if (globalThis.addEventListener) {
                   addEventListener('pagehide', function(event) {
                     if (event.persisted) {
-                      active.forEach(function(each) { try { each.abort(); } catch (committing) {} });
+                      active.forEach(function(each) {
+                        try { each.abort(); setTimeout(each.onabort); each.onabort = null; } catch (committing) {}
+                      });
                       end();
                     }
                   }, { signal: listening.signal });

@@ -110,6 +110,32 @@ class UnsentWorkIT {
         assertThat(page.evaluate("localStorage.length")).isEqualTo(0);
     }
 
+    /* As WebKit does it, now and then. */
+    @Test
+    void aPageFromTheBackForwardCacheStoresEditsWithoutTheEventAbort() {
+        page.evaluate("""
+                async () => {
+                    const { container, notes } = await offline("order");
+                    const { transaction } = IDBDatabase.prototype;
+                    await new Promise((begun) => {
+                        IDBDatabase.prototype.transaction = function (...parameters) {
+                            IDBDatabase.prototype.transaction = transaction;
+                            const result = transaction.apply(this, parameters);
+                            result.addEventListener("abort", (event) => event.stopImmediatePropagation());
+                            begun();
+                            return result;
+                        };
+                        notes.insertText(0, "before");
+                    });
+                    ["pagehide", "pageshow"].forEach((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })));
+                    notes.insertText(6, " after");
+                    container.stored().then(() => (globalThis.stored = true));
+                }""");
+        page.waitForFunction("globalThis.stored");
+        visit();
+        assertThat(page.evaluate("async () => (await load('order')).notes.getText()")).isEqualTo("before after");
+    }
+
     @Test
     void aListPageSendsAllDocumentsAndKeepsReturnedWork() {
         page.evaluate("""
