@@ -132,6 +132,7 @@ class UnsentWorkIT {
                     container.stored().then(() => (globalThis.stored = true));
                 }""");
         page.waitForFunction("globalThis.stored");
+        page.reload();
         visit();
         assertThat(page.evaluate("async () => (await load('order')).notes.getText()")).isEqualTo("before after");
     }
