@@ -60,7 +60,7 @@ final class EditWriter {
                 || !(closed || atom && !planned.runs.isEmpty())) {
             List<JsonObject> entries = entries(planned);
             boolean same = source != null && markerAt != Run.NOT_STORED && entries.equals(source.entries);
-            add(new Run(Schema.MARKER, same ? planned.marker : withContainers(planned.marker, entries), markerAt));
+            add(new Run(Schema.MARKER, same ? planned.marker : withContainers(planned, entries), markerAt));
         }
         planned.runs.forEach(this::add);
         closed = planned.newlineAt != Run.NOT_STORED || planned.changed || !stored;
@@ -122,12 +122,27 @@ final class EditWriter {
         return entries;
     }
 
-    private JsonObject withContainers(JsonObject marker, List<JsonObject> entries) {
+    private JsonObject withContainers(PlannedBlock planned, List<JsonObject> entries) {
         List<JsonValue> all = new ArrayList<>(entries);
+        int depth = entries.size();
         for (Unknown each : unknown.reversed()) {
-            all.add(Math.min(each.depth(), entries.size()), each.entry());
+            depth = Math.min(each.depth(), depth);
+            // Readers do not skip details of another structure, so these would separate a list from its item.
+            while (Attributes.string(each.entry(), "type", "").equals("details") && depth > 0
+                    && needsNextEntry(planned.path.get(depth - 1))) {
+                depth--;
+            }
+            all.add(depth, each.entry());
         }
-        return all.isEmpty() ? Attributes.without(marker, Schema.IN) : marker.with(Schema.IN, new JsonArray(all));
+        return all.isEmpty() ? Attributes.without(planned.marker, Schema.IN)
+                : planned.marker.with(Schema.IN, new JsonArray(all));
+    }
+
+    private static boolean needsNextEntry(Container container) {
+        return switch (container.kind) {
+            case LIST, TABLE, ROW, DETAILS -> true;
+            case QUOTE, ITEM, CELL, CONTENT, OTHER -> false;
+        };
     }
 
     private void add(Run run) {

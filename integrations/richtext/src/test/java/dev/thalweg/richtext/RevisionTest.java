@@ -14,7 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Setting a text writes only differences. */
 @ParameterizedClass
@@ -298,6 +300,16 @@ class RevisionTest {
         RichTexts.setMarkdown(text, "call the ferry office");
         assertThat(text.contents()).containsExactly(new Insert("call the ferry office\n"),
                 new Insert("\uFFFC", attributes("{'$block':'video'}")), new Insert("\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<ul><li><p>ferry</p></li></ul>", "<table><tr><td><p>ferry</p></td></tr></table>"})
+    void aBlockInUnknownDetailsCanEnterOtherContainers(String html) {
+        append("\uFFFC", "{'$block':'paragraph','$in':[{'type':'blockquote'},{'type':'details'}]}");
+        append("ferry\n", "{}");
+        RichTexts.setHtml(text, html);
+        assertThat(RichTexts.toHtml(text)).isEqualToIgnoringNewLines(html);
+        assertThat(text.contents().getFirst()).asString().contains("details");
     }
 
     @Test
