@@ -1,8 +1,12 @@
-// Returned work in Vue and Angular, and what it has affected.
+// Returned work in Vue, and what it has affected.
 // usage: node --preserve-symlinks returned.test.mjs
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, test } from "node:test";
-import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
+import { setImmediate } from "node:timers/promises";
+import { SchemaFactory, SharedMap, SharedMatrix, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
 import { affectedBy, returnedWorkStore } from "thalweg/stores";
 import { useReturnedWork } from "thalweg/vue";
 import { effectScope, shallowRef } from "vue";
@@ -13,7 +17,9 @@ class Bed extends sf.object("Bed", { name: sf.string, plants: sf.array(Plant), l
 const configuration = new TreeViewConfiguration({ schema: sf.array(Bed) });
 const schema = { initialObjects: { beds: SharedTree, diary: SharedString, settings: SharedMap } };
 const service = ThalwegClient.inMemory();
+const folder = mkdtempSync(join(tmpdir(), "returned-"));
 after(() => service.close());
+process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 
 const bed = (name, ...plants) => ({ name, plants: plants.map((each) => ({ name: each })), labels: {}, tools: [] });
 const described = ({ parts, nodes, words }) => ({ parts, nodes: nodes.map(({ name }) => name), words });
@@ -66,6 +72,61 @@ test("keystrokes in a text of a removed node become passages", async () => {
     const type = (at, text) => [...text].map((letter, index) => () => notes.insertText(at + index, letter));
     const work = await loseSouth(ada, [...type(9, " Watx"), () => notes.removeText(13, 14), ...type(0, "Cut. "), ...type(18, "er it.")]);
     assert.deepEqual(described(affectedBy(work)), { parts: ["beds"], nodes: ["sage"], words: ["Cut.", "Water it."] });
+});
+
+/** Runs offline edits of a user who may only suggest, one in each turn, and returns the words of the returned work. */
+async function rejectedWords(id, store, edits, meanwhile = () => {}) {
+    const ada = await open(id, "Ada");
+    ada.diary.insertText(0, "Old text.");
+    await ada.container.synced();
+    const container = await service.client("Bob", { scopes: ["doc:read", "part:suggest:diary"], store }).open(id, schema);
+    await container.synced();
+    const returned = new Promise((resolve) => container.watchReturnedWork(([work]) => work && resolve(work)));
+    container.disconnect();
+    for (const edit of edits) {
+        edit(container.initialObjects.diary);
+        await setImmediate();
+    }
+    let rejections = 0;
+    container.onRejectedEdit(() => {
+        rejections++;
+        meanwhile(ada.diary);
+    });
+    container.connect();
+    const work = await returned;
+    assert.ok(rejections > 1);
+    return affectedBy(work).words;
+}
+
+const keys = (at, text, attributes) => [...text].map((letter, index) => (diary) => diary.insertText(at + index, letter, attributes));
+const suggested = { $insertion: { id: "s1", author: "Bob", name: "Bob", time: 1 } };
+
+for (const store of [undefined, folder]) {
+    const where = store ? "with a store" : "without a store";
+
+    test(`keystrokes that are rejected one by one keep their order ${where}`, async () => {
+        const long = "The beans need a second row of poles before June";
+        assert.deepEqual(await rejectedWords(`long ${where}`, store, keys(4, long)), [long]);
+        assert.deepEqual(await rejectedWords(`shifted ${where}`, store, keys(4, "beans"), (diary) => diary.insertText(0, "+")), ["beans"]);
+        assert.deepEqual(await rejectedWords(`backwards ${where}`, store, [...keys(0, "y"), ...keys(0, "r"), ...keys(0, "d")]), ["dry"]);
+    });
+
+    test(`rejected words have their corrections, and lack what was accepted ${where}`, async () => {
+        const edits = [...keys(9, "Watx"), (diary) => diary.removeText(12, 13), ...keys(0, "ate", suggested), ...keys(15, "erit"), ...keys(17, "e", suggested)];
+        assert.deepEqual(await rejectedWords(`mixed ${where}`, store, edits), ["Water", "it"]);
+    });
+}
+
+test("rows that were inserted at the same index give all their values", async () => {
+    const container = await service.client("Ada").open("rows", { initialObjects: { rows: SharedMatrix } });
+    const { rows } = container.initialObjects;
+    rows.insertCols(0, 1);
+    container.disconnect();
+    for (const name of ["leek", "kale"]) {
+        rows.insertRows(0, 1);
+        await rows.setCell(0, 0, name);
+    }
+    assert.deepEqual(affectedBy({ document: container, edits: container.unsentEdits }).words, ["leek", "kale"]);
 });
 
 test("maps give their last values, and trees their content if the document lacks it", async () => {

@@ -95,8 +95,8 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
             written.nodes.forEach((node) => nodes.add(node));
             written.values.forEach((value) => addWords(value, words));
         } else {
-            const all = (operations as Operation[]).flatMap((operation) => operation.ops ?? [operation]);
-            [...passagesOf(all), ...valuesOf(all)].forEach((value) => addWords(value, words));
+            const pending = document.unsentEdits.filter((edit) => edit.path === path).map(({ operation }) => operation);
+            [...passagesOf(withAccepted(operations, pending)), ...valuesOf(operations.flatMap(membersOf))].forEach((value) => addWords(value, words));
         }
     }
     if ([...byPath.keys()].some((path) => !initial.some(({ structure }) => structure.handle.url === path))) {
@@ -122,20 +122,43 @@ function addWords(value: unknown, words: string[]): void {
     }
 }
 
+const membersOf = (operation: unknown): readonly Operation[] => (operation as Operation | null)?.ops ?? (operation ? [operation] : []);
+
 /** Returns the last value for each key or cell. */
 function valuesOf(operations: readonly Operation[]): Iterable<unknown> {
     const values = new Map<string, unknown>();
-    for (const { type, path, key, row, col, value } of operations) {
+    // After a change of rows or columns, the same indexes can mean another cell.
+    let layout = 0;
+    for (const { type, target, path, key, row, col, value } of operations) {
+        layout += target === undefined ? 0 : 1;
         // Only matrices have numbers as types, and values without a wrapper.
-        values.set(JSON.stringify([path, key, row, col]), typeof type === "number" ? value : (value as Operation | undefined)?.value);
+        values.set(JSON.stringify([layout, path, key, row, col]), typeof type === "number" ? value : (value as Operation | undefined)?.value);
     }
     return values.values();
 }
 
+/**
+ * Returns the returned operations of a data structure among the others that were pending with them. Their positions depend on
+ * these, and the service accepts the removal of a rejected character.
+ */
+function withAccepted(returned: readonly unknown[], pending: readonly unknown[]): (Operation & { accepted?: true })[] {
+    const counts = new Map<string, number>();
+    const count = (operation: unknown, change: number) => {
+        const key = JSON.stringify(operation);
+        const sum = (counts.get(key) ?? 0) + change;
+        counts.set(key, sum);
+        return sum;
+    };
+    returned.forEach((operation) => count(operation, 1));
+    const all = pending.flatMap((operation) =>
+        (count(operation, -1) >= 0 ? membersOf(operation) : membersOf(operation).map((member) => ({ ...member, accepted: true as const }))));
+    return [...counts.values()].some((left) => left > 0) ? returned.flatMap(membersOf) : all;
+}
+
 /** Joins the keystrokes in a string to passages, without the characters that their author has removed again. */
-function passagesOf(operations: readonly Operation[]): string[] {
+function passagesOf(operations: ReturnType<typeof withAccepted>): string[] {
     const passages: { start: number; text: string }[] = [];
-    for (const { type, pos1: from, pos2: to = 0, seg, target } of operations) {
+    for (const { type, pos1: from, pos2: to = 0, seg, target, accepted } of operations) {
         if (from === undefined || target !== undefined) {
             continue;
         }
@@ -143,10 +166,18 @@ function passagesOf(operations: readonly Operation[]): string[] {
             // A marker takes one position.
             const text = typeof seg === "string" ? seg : seg?.text ?? "\n";
             let into = passages.find(({ start, text: own }) => start <= from && from <= start + own.length);
-            if (!into) {
-                passages.push(into = { start: from, text: "" });
+            if (accepted) {
+                into = passages.find(({ start, text: own }) => start < from && from < start + own.length);
+                if (into) {
+                    passages.push({ start: from, text: into.text.slice(from - into.start) });
+                    into.text = into.text.slice(0, from - into.start);
+                }
+            } else {
+                if (!into) {
+                    passages.push(into = { start: from, text: "" });
+                }
+                into.text = into.text.slice(0, from - into.start) + text + into.text.slice(from - into.start);
             }
-            into.text = into.text.slice(0, from - into.start) + text + into.text.slice(from - into.start);
             for (const other of passages) {
                 other.start += other !== into && other.start >= from ? text.length : 0;
             }

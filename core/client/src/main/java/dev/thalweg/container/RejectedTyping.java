@@ -34,6 +34,10 @@ final class RejectedTyping {
     /* In a tree, the field that they have written, or null before the first key. */
     private @Nullable Object field;
 
+    static boolean editsText(PendingOp operation) {
+        return operation instanceof PendingOp.Edit edit && edit.owner().attributes().type().endsWith(TEXT);
+    }
+
     /** Called when an edit was accepted, or none is pending. */
     void reset() {
         rejections = 0;
@@ -46,8 +50,8 @@ final class RejectedTyping {
             first++;
         }
         Channel edited = first < batch.operations.size() && batch.operations.get(first) instanceof PendingOp.Edit edit
-                && (edit.owner().attributes().type().endsWith(TEXT)
-                        || edit.operation() instanceof FieldWrite write && write.field() != null) ? edit.owner() : null;
+                && (editsText(edit) || edit.operation() instanceof FieldWrite write && write.field() != null)
+                        ? edit.owner() : null;
         boolean same = edited != null && edited == text && why.equals(reason);
         rejections = same ? rejections + 1 : 1;
         text = edited;

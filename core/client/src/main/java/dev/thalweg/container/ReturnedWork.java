@@ -32,7 +32,10 @@ public final class ReturnedWork<T> {
         return document;
     }
 
-    /** Returns the operations that had no effect, oldest first, each with its reason. */
+    /**
+     * Returns the operations that had no effect, oldest first, each with its reason. Positions in a text count the
+     * characters that earlier ones have inserted.
+     */
     public List<UnsentEdit> edits() {
         return edits;
     }

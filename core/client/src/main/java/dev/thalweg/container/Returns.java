@@ -52,6 +52,17 @@ final class Returns {
         void continueIn(Container next);
     }
 
+    /** The edits of a withdrawn batch. There is at least one, and all have the same reason. */
+    static final class Withdrawn {
+        final int number;
+        final List<UnsentEdit> edits;
+
+        Withdrawn(int number, List<UnsentEdit> edits) {
+            this.number = number;
+            this.edits = edits;
+        }
+    }
+
     private static final class Run {
         final StoredCopy state;
         /* The number of the newest batch that the state shows. */
@@ -60,6 +71,11 @@ final class Returns {
         final List<BooleanSupplier> missing = new ArrayList<>();
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
+        /*
+         * The edits of the batches that edit texts, by number, with their positions in the state. Each withdrawal shifts
+         * those of the later batches, after which the order of typed characters could not be told.
+         */
+        final Map<Integer, List<UnsentEdit>> typed = new HashMap<>();
         boolean rejections;
         /* The last message whose deletions it can take. */
         int until = Integer.MAX_VALUE;
@@ -75,6 +91,22 @@ final class Returns {
         void add(UnsentEdit edit, BooleanSupplier test) {
             state.unsent.add(edit);
             missing.add(test);
+        }
+
+        void noteTyped(PendingBatch batch) {
+            boolean text = false;
+            for (PendingOp operation : batch.operations) {
+                text |= RejectedTyping.editsText(operation) && !operation.automatic();
+            }
+            if (text && batch.number > 0) {
+                List<UnsentEdit> edits = new ArrayList<>();
+                for (PendingOp operation : batch.operations) {
+                    if (!operation.automatic()) {
+                        edits.add(UnsentEdit.of(operation, ""));
+                    }
+                }
+                typed.put(batch.number, edits);
+            }
         }
     }
 
@@ -110,20 +142,35 @@ final class Returns {
         if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
             prepared = new Run(keeper.capture(Map.of()), newest);
             prepared.rejections = true;
+            for (PendingBatch batch : container.submissions.pending.batches) {
+                for (PendingBatch part : batch.parts.isEmpty() ? List.of(batch) : batch.parts) {
+                    prepared.noteTyped(part);
+                }
+            }
         }
     }
 
-    /** Adds withdrawn edits, given the number of the newest of their batches. */
-    void rejected(List<UnsentEdit> edits, int number) {
+    /**
+     * Adds withdrawn edits.
+     *
+     * @param number that of the newest batch that the state must show
+     */
+    void rejected(List<Withdrawn> batches, int number) {
         Run later = prepared;
-        if (later != null && !edits.isEmpty() && !collectsRejections(number)) {
+        if (later != null && !batches.isEmpty() && !collectsRejections(number)) {
             end();
             run = later;
         }
         Run present = run;
-        if (present != null && keeper != null && !edits.isEmpty()) {
+        if (present != null && keeper != null && !batches.isEmpty()) {
             boolean first = present.missing.isEmpty();
-            edits.forEach(edit -> present.add(edit, () -> true));
+            for (Withdrawn batch : batches) {
+                List<UnsentEdit> typed = present.typed.get(batch.number);
+                // A resubmission can drop operations, and the merge of a draft joins batches.
+                List<UnsentEdit> edits = typed != null && typed.size() == batch.edits.size() ? typed : batch.edits;
+                String reason = batch.edits.get(0).reason();
+                edits.forEach(edit -> present.add(new UnsentEdit(edit.path(), edit.operation(), reason), () -> true));
+            }
             if (first) {
                 keeper.began(present.state);
             }
@@ -135,7 +182,9 @@ final class Returns {
         end();
         if (!edits.isEmpty()) {
             rejecting();
-            rejected(edits, 0);
+            List<Withdrawn> each = new ArrayList<>();
+            edits.forEach(edit -> each.add(new Withdrawn(0, List.of(edit))));
+            rejected(each, 0);
             end();
         }
         if (keeper != null) {

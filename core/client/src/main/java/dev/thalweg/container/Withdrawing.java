@@ -52,6 +52,8 @@ final class Withdrawing {
     private final Submissions submissions;
     private final Map<Channel, Edited> channels = new LinkedHashMap<>();
     private final List<UnsentEdit> edits = new ArrayList<>();
+    /* The same edits by batch. */
+    private final List<Returns.Withdrawn> byBatch = new ArrayList<>();
     /* The withdrawn operations that are no edits of a channel, and the paths of what they have created. */
     private final List<PendingOp> others = new ArrayList<>();
     private final List<String> lostPaths = new ArrayList<>();
@@ -121,7 +123,11 @@ final class Withdrawing {
             boolean discarded = stored == null ? reason == null : stored.contains(id);
             if (discarded || rejected || !keep(batch, indexes)) {
                 ids.add(id);
+                int before = edits.size();
                 remove(batch, indexes, rejected && reason != null ? reason : NEEDS);
+                if (edits.size() > before) {
+                    byBatch.add(new Returns.Withdrawn(batch.number, Outbox.part(edits, before, edits.size())));
+                }
                 newest = Math.max(newest, batch.number);
             }
         }
@@ -135,7 +141,7 @@ final class Withdrawing {
             }
         });
         if (reason != null) {
-            submissions.returns.rejected(edits, newestAffected(batches, newest));
+            submissions.returns.rejected(byBatch, newestAffected(batches, newest));
         }
         if (container.store != null) {
             container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);

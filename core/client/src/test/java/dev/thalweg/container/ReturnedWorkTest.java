@@ -16,6 +16,9 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackBackup;
 import dev.thalweg.platform.Outcome;
@@ -85,6 +88,20 @@ class ReturnedWorkTest {
             assertThat(work.edits()).hasSize(NOTE.length());
         });
         assertThat(tree(other)).contains("tiles");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void returnedKeystrokesKeepTheirPositions(boolean stored) {
+        Container author = listening(stored);
+        offline(author, () -> type(author, NOTE));
+        StringBuilder typed = new StringBuilder();
+        for (UnsentEdit edit : returned.getFirst().edits()) {
+            JsonObject insertion = (JsonObject) edit.operation();
+            typed.insert((int) ((JsonNumber) insertion.get("pos1")).value(),
+                    ((JsonString) insertion.get("seg")).value());
+        }
+        assertThat(typed).hasToString(NOTE);
     }
 
     @ParameterizedTest
