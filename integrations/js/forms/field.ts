@@ -31,6 +31,8 @@ export abstract class Field {
     #typed = false;
     /* Whether that value was refused, so that it is not written without a request. */
     #refused = false;
+    /* Whether it was chosen, so that it has no text. */
+    #chosen = false;
     #problem: Problem | undefined;
     #enabled = true;
     #stored: unknown;
@@ -135,6 +137,7 @@ export abstract class Field {
 
     /** Call it when the user has changed the typed value. */
     protected type(): void {
+        this.#chosen = false;
         this.#set(true, undefined);
     }
 
@@ -226,6 +229,7 @@ export abstract class Field {
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
         if (slot) {
+            this.#chosen = true;
             const problem = this.#write(slot, parse(slot), undefined);
             // The choice stays until the user has filled in the rest of its object.
             this.#set(problem === INCOMPLETE, problem, problem === INCOMPLETE);
@@ -242,22 +246,40 @@ export abstract class Field {
 
     #store(slot: Slot, value: unknown): void {
         const { container, page, source } = this.scope;
-        const edit = () => write(slot, value, (name) => page.unsaved.entered(source.value, name));
+        // A new object also gets the values that have waited for it, and a rejection must return these, too.
+        const included = new Map<Field, string | undefined>();
+        const edit = () => write(slot, value, (name) => {
+            const field = page.unsaved.typedFor(source.value, name);
+            const entered = field?.entered();
+            if (field && entered) {
+                included.set(field, field.#chosen ? undefined : field.text);
+            }
+            return entered;
+        });
         // A list takes several edits.
-        return Array.isArray(value) ? container.edit(edit) : edit();
+        if (Array.isArray(value)) {
+            container.edit(edit);
+        } else {
+            edit();
+        }
+        included.forEach((text, field) => field.#wrote(text));
     }
 
     /** Runs an edit, and returns why it has failed. */
     protected edit(edit: () => void, text: string | undefined): Problem | undefined {
         const problem = this.scope.attempt(this.name, edit);
         if (!problem) {
-            if (this.#written && this.string === undefined) {
-                this.#corrected.push(this.#written.value);
-            }
-            this.#written = { text, value: snapshot(this.slot()?.get()) };
-            this.scope.page.wrote(this);
+            this.#wrote(text);
         }
         return problem;
+    }
+
+    #wrote(text: string | undefined): void {
+        if (this.#written && this.string === undefined) {
+            this.#corrected.push(this.#written.value);
+        }
+        this.#written = { text, value: snapshot(this.slot()?.get()) };
+        this.scope.page.wrote(this);
     }
 
     /** Shows a problem that is not about a typed value. */

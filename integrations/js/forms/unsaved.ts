@@ -126,9 +126,9 @@ export class Unsaved {
         }
     }
 
-    /** Returns the valid value that the user has entered for a field of a node, if it is not written yet. */
-    entered(node: unknown, name: string): { readonly value: unknown } | undefined {
-        return [...this.#typed].find((field) => field.scope.source.value === node && field.name === name)?.entered();
+    /** Returns a field of a node if the user has entered a value for it that is not written yet. */
+    typedFor(node: unknown, name: string): Field | undefined {
+        return [...this.#typed].find((field) => field.scope.source.value === node && field.name === name);
     }
 
     /** Returns the fields with a typed value whose control is inside an element, or belongs to it as a form. */

@@ -720,6 +720,27 @@ class FormsIT {
         awaitStored(Order::delivery, Optional.of(new Delivery(5, "Gate 2")));
     }
 
+    @Test
+    void aRejectedObjectReturnsToAllItsControls() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        String controls = """
+                () => document.forms[0].insertAdjacentHTML("beforeend",
+                    `<input name="delivery.days" type="number"> <input name="delivery.note">`)""";
+        ada.evaluate(controls);
+        enter(control(ada, "delivery.note"), "Gate #2");
+        enter(control(ada, "delivery.days"), "3");
+        assertThat(ada.locator(".thalweg-error")).hasText(new String[] {"No number signs", "No number signs"});
+        assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
+
+        ada.onDialog(Dialog::accept);
+        ada.reload();
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.evaluate(controls);
+        assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
+        enter(control(ada, "delivery.note"), "Gate 2");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2")));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"vue", "angular"})
     void signalsFollowDocuments(String framework) throws IOException {
@@ -728,8 +749,9 @@ class FormsIT {
         assertEquals(List.of("opening", 0), page.evaluate("renderOnServer()"));
     }
 
-    @Test
-    void objectsWorkInReactiveState() throws IOException {
-        ProcessCommand.of("node", "--preserve-symlinks", "proxies.test.mjs").folder(project).limit(LIMIT).run();
+    @ParameterizedTest
+    @ValueSource(strings = {"proxies", "returned"})
+    void reactiveStateAndReturnedWorkInNode(String name) throws IOException {
+        ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }
 }
