@@ -117,6 +117,27 @@ for (const store of [undefined, folder]) {
     });
 }
 
+test("rejected words are those of all openings of a store", async () => {
+    const ada = await open("reopened", "Ada");
+    const client = service.client("Bob", { scopes: ["doc:read", "part:suggest:diary"], store: folder });
+    let container = await client.open("reopened", schema);
+    await container.synced();
+    for (const edits of [keys(0, "Sow peaz"), [(diary) => diary.removeText(7, 8), ...keys(7, "s")]]) {
+        container.disconnect();
+        for (const edit of edits) {
+            edit(container.initialObjects.diary);
+            await setImmediate();
+        }
+        await container.stored();
+        container.dispose();
+        ada.diary.insertText(0, "Old text.");
+        await ada.container.synced();
+        container = await client.open("reopened", schema);
+    }
+    const returned = new Promise((resolve) => container.watchReturnedWork(([work]) => work && resolve(work)));
+    assert.deepEqual(affectedBy(await returned).words, ["Sow peas"]);
+});
+
 test("rows that were inserted at the same index give all their values", async () => {
     const container = await service.client("Ada").open("rows", { initialObjects: { rows: SharedMatrix } });
     const { rows } = container.initialObjects;

@@ -54,11 +54,11 @@ final class Returns {
 
     /** The edits of a withdrawn batch. There is at least one, and all have the same reason. */
     static final class Withdrawn {
-        final int number;
+        final @Nullable String id;
         final List<UnsentEdit> edits;
 
-        Withdrawn(int number, List<UnsentEdit> edits) {
-            this.number = number;
+        Withdrawn(@Nullable String id, List<UnsentEdit> edits) {
+            this.id = id;
             this.edits = edits;
         }
     }
@@ -72,10 +72,10 @@ final class Returns {
         /* The channels all of whose pending edits it has. */
         final Set<Channel> complete = new HashSet<>();
         /*
-         * The edits of the batches that edit texts, by number, with their positions in the state. Each withdrawal shifts
+         * The edits of the batches that edit texts, by id, with their positions in the state. Each withdrawal shifts
          * those of the later batches, after which the order of typed characters could not be told.
          */
-        final Map<Integer, List<UnsentEdit>> typed = new HashMap<>();
+        final Map<@Nullable String, List<UnsentEdit>> typed = new HashMap<>();
         boolean rejections;
         /* The last message whose deletions it can take. */
         int until = Integer.MAX_VALUE;
@@ -98,14 +98,14 @@ final class Returns {
             for (PendingOp operation : batch.operations) {
                 text |= RejectedTyping.editsText(operation) && !operation.automatic();
             }
-            if (text && batch.number > 0) {
+            if (text && batch.batchId != null) {
                 List<UnsentEdit> edits = new ArrayList<>();
                 for (PendingOp operation : batch.operations) {
                     if (!operation.automatic()) {
                         edits.add(UnsentEdit.of(operation, ""));
                     }
                 }
-                typed.put(batch.number, edits);
+                typed.put(batch.batchId, edits);
             }
         }
     }
@@ -165,7 +165,7 @@ final class Returns {
         if (present != null && keeper != null && !batches.isEmpty()) {
             boolean first = present.missing.isEmpty();
             for (Withdrawn batch : batches) {
-                List<UnsentEdit> typed = present.typed.get(batch.number);
+                List<UnsentEdit> typed = present.typed.get(batch.id);
                 // A resubmission can drop operations, and the merge of a draft joins batches.
                 List<UnsentEdit> edits = typed != null && typed.size() == batch.edits.size() ? typed : batch.edits;
                 String reason = batch.edits.get(0).reason();
@@ -183,7 +183,7 @@ final class Returns {
         if (!edits.isEmpty()) {
             rejecting();
             List<Withdrawn> each = new ArrayList<>();
-            edits.forEach(edit -> each.add(new Withdrawn(0, List.of(edit))));
+            edits.forEach(edit -> each.add(new Withdrawn(null, List.of(edit))));
             rejected(each, 0);
             end();
         }

@@ -126,7 +126,7 @@ final class Withdrawing {
                 int before = edits.size();
                 remove(batch, indexes, rejected && reason != null ? reason : NEEDS);
                 if (edits.size() > before) {
-                    byBatch.add(new Returns.Withdrawn(batch.number, Outbox.part(edits, before, edits.size())));
+                    byBatch.add(new Returns.Withdrawn(batch.batchId, Outbox.part(edits, before, edits.size())));
                 }
                 newest = Math.max(newest, batch.number);
             }

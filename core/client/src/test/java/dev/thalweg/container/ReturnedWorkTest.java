@@ -95,13 +95,27 @@ class ReturnedWorkTest {
     void returnedKeystrokesKeepTheirPositions(boolean stored) {
         Container author = listening(stored);
         offline(author, () -> type(author, NOTE));
+        assertThat(returnedKeystrokes()).isEqualTo(NOTE);
+    }
+
+    @Test
+    void keystrokesOfAnEarlierSessionKeepTheirPositions() {
+        program.container().disconnect();
+        type(program.container(), NOTE);
+        program.store();
+        program.kill();
+        reopen();
+        assertThat(returnedKeystrokes()).isEqualTo(NOTE);
+    }
+
+    private String returnedKeystrokes() {
         StringBuilder typed = new StringBuilder();
         for (UnsentEdit edit : returned.getFirst().edits()) {
             JsonObject insertion = (JsonObject) edit.operation();
             typed.insert((int) ((JsonNumber) insertion.get("pos1")).value(),
                     ((JsonString) insertion.get("seg")).value());
         }
-        assertThat(typed).hasToString(NOTE);
+        return typed.toString();
     }
 
     @ParameterizedTest
