@@ -1,14 +1,14 @@
+import { isActive } from "../internal/focus.js";
 import { isObject } from "../internal/json.js";
 import { all } from "../stores/store.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Field, type Interrupted } from "./field.js";
-import { isActive } from "./focus.js";
 import type { Form } from "./form.js";
 import { Note, setAttribute, setEnabled } from "./marks.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
-import { choiceStates, isChoice, isDate, isTyping, parse, setError, show, type Control, type Parsed } from "./values.js";
+import { choiceStates, chosenIn, isChoice, isDate, isTyping, parse, setError, show, showChosen, type Control, type Parsed } from "./values.js";
 
 /* The controls whose value comes from a binding, not from a user who has typed before the document was open. */
 const bound = new WeakSet<Element>();
@@ -136,11 +136,15 @@ export class ControlField extends Field {
     }
 
     protected override get text(): string {
-        return this.#control.value;
+        return isChoice(this.#control) ? chosenIn(this.controls).join("\n") : this.#control.value;
     }
 
     protected override set text(text: string) {
-        if (this.#control.value !== text) {
+        if (isChoice(this.#control)) {
+            showChosen(this.controls, text === "" ? [] : text.split("\n"));
+            this.#control = this.controls.find((control) => (control as HTMLInputElement).checked) ?? this.#control;
+            this.#choices = undefined;
+        } else if (this.#control.value !== text) {
             this.#control.value = text;
         }
     }
@@ -161,7 +165,10 @@ export class ControlField extends Field {
     }
 
     override resume(interrupted: Interrupted): boolean {
-        return !isChoice(this.#control) && this.#control.type !== "output" && super.resume(interrupted);
+        // A choice waits only for its object, and the page may offer others by now.
+        const fits = !isChoice(this.#control)
+            || this.slot()?.missing === true && interrupted.text.split("\n").every((each) => choiceStates(this.controls).includes(each));
+        return fits && this.#control.type !== "output" && super.resume(interrupted);
     }
 
     protected override parse(slot: Slot): Parsed | undefined {

@@ -1,6 +1,7 @@
+import { isActive, refocus } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
-import { isActive, refocus, Visit } from "./focus.js";
+import { Visit } from "./focus.js";
 import type { Kept } from "./kept.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
@@ -31,13 +32,13 @@ export abstract class Field {
     #typed = false;
     /* Whether that value was refused, so that it is not written without a request. */
     #refused = false;
-    /* Whether it was chosen, so that it has no text. */
+    /* Whether it was chosen. */
     #chosen = false;
     #problem: Problem | undefined;
     #enabled = true;
     #stored: unknown;
-    /* The latest edit. It has no text if the value was chosen. */
-    #written: { readonly text: string | undefined; readonly value: unknown } | undefined;
+    /* The latest edit. It has no text if it was typed into a string. */
+    #written: { readonly text: string | undefined; readonly value: unknown; readonly chosen: boolean } | undefined;
     /* The values of earlier edits on which the service has not decided yet. */
     #corrected: unknown[] = [];
     #visit: Visit | undefined;
@@ -46,7 +47,7 @@ export abstract class Field {
 
     constructor(readonly scope: Scope, readonly name: string) {}
 
-    /** The typed value. */
+    /** The typed value, or the chosen ones in a line each. */
     protected abstract get text(): string;
     protected abstract set text(text: string);
 
@@ -230,14 +231,14 @@ export abstract class Field {
         const slot = this.slot();
         if (slot) {
             this.#chosen = true;
-            const problem = this.#write(slot, parse(slot), undefined);
+            const problem = this.#write(slot, parse(slot), this.text);
             // The choice stays until the user has filled in the rest of its object.
             this.#set(problem === INCOMPLETE, problem, problem === INCOMPLETE);
             this.refresh();
         }
     }
 
-    #write(slot: Slot, parsed: Parsed, text: string | undefined): Problem | undefined {
+    #write(slot: Slot, parsed: Parsed, text: string): Problem | undefined {
         if ("problem" in parsed) {
             return parsed.problem;
         }
@@ -247,12 +248,12 @@ export abstract class Field {
     #store(slot: Slot, value: unknown): void {
         const { container, page, source } = this.scope;
         // A new object also gets the values that have waited for it, and a rejection must return these, too.
-        const included = new Map<Field, string | undefined>();
+        const included = new Map<Field, string>();
         const edit = () => write(slot, value, (name) => {
             const field = page.unsaved.typedFor(source.value, name);
             const entered = field?.entered();
             if (field && entered) {
-                included.set(field, field.#chosen ? undefined : field.text);
+                included.set(field, field.text);
             }
             return entered;
         });
@@ -278,7 +279,7 @@ export abstract class Field {
         if (this.#written && this.string === undefined) {
             this.#corrected.push(this.#written.value);
         }
-        this.#written = { text, value: snapshot(this.slot()?.get()) };
+        this.#written = { text, value: snapshot(this.slot()?.get()), chosen: this.#chosen };
         this.scope.page.wrote(this);
     }
 
@@ -319,10 +320,13 @@ export abstract class Field {
         return index >= 0;
     }
 
-    /** Shows a rejection. A typed value that was taken back returns to its control, where the user can correct it. */
+    /**
+     * Shows a rejection. A typed value that was taken back returns to its control, where the user can correct it. So does a choice
+     * whose object was taken back, perhaps because of another field.
+     */
     reject(problem: Problem, takenBack: boolean): void {
         this.refresh();
-        const text = takenBack && !this.#typed ? this.#written?.text : undefined;
+        const text = takenBack && !this.#typed && (!this.#written?.chosen || this.slot()?.missing) ? this.#written?.text : undefined;
         if (text !== undefined) {
             this.text = text;
         }

@@ -1,27 +1,8 @@
 // Tells whether the user has left a control, or the page has only moved it or lost the focus itself.
 
+import { isActive, refocus } from "../internal/focus.js";
+
 const EXPANDED = '[aria-expanded="true"], [role="combobox"][aria-expanded="true"] *';
-
-/** Returns the element with the focus, also inside shadow trees. */
-export function activeElement(page: Document | undefined = globalThis.document): HTMLElement | undefined {
-    let active = page?.activeElement;
-    while (active?.shadowRoot?.activeElement) {
-        active = active.shadowRoot.activeElement;
-    }
-    return active && active !== page?.body ? active as HTMLElement : undefined;
-}
-
-export const isActive = (element: Element | undefined): boolean => element !== undefined && activeElement(element.ownerDocument) === element;
-
-/** Gives the focus to an element unless another one has it, and returns whether it has it then. */
-export function refocus(element: HTMLElement | undefined): boolean {
-    const other = element && activeElement(element.ownerDocument);
-    // A dialog takes the focus that a control inside it has lost.
-    if (element && (!other || other.contains(element))) {
-        element.focus({ preventScroll: true });
-    }
-    return isActive(element);
-}
 
 function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): boolean {
     return [...addedNodes, ...removedNodes].some((node) => node.contains(element));

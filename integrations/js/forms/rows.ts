@@ -1,10 +1,10 @@
 // Repeats a template for the elements of an array node.
 
+import { activeElement, refocus } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
-import { activeElement, refocus } from "./focus.js";
 import type { Form } from "./form.js";
 import { setEnabled } from "./marks.js";
 import { invalidArgument } from "./scope.js";

@@ -1,9 +1,10 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
+import { activeElement } from "../internal/focus.js";
 import { isObject } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
 import { Field, snapshot } from "./field.js";
-import { activeElement, type Visit } from "./focus.js";
+import { type Visit } from "./focus.js";
 import type { BoundField, FieldOptions } from "./options.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
@@ -43,11 +44,16 @@ class ValueField extends Field {
     }
 
     override get text(): string {
-        return typeof this.input === "string" ? this.input : this.control?.value ?? String(this.input ?? "");
+        const { input } = this;
+        return typeof input === "string" ? input : this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? ""));
     }
 
     override set text(text: string) {
-        this.input = text;
+        // What a component has chosen need not be a string.
+        if (this.control || text !== this.text) {
+            const type = this.slot()?.type;
+            this.input = type === "array" ? text.split("\n").filter(Boolean) : type === "boolean" ? text === "true" : text;
+        }
     }
 
     focus(): void {

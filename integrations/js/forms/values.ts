@@ -65,6 +65,13 @@ function choicesOf(controls: readonly Control[]): (readonly [{ value: string }, 
         (isSelect(control) ? Array.from(control.options, (option) => [option, "selected"] as const) : [[control, "checked"] as const]));
 }
 
+export const chosenIn = (controls: readonly Control[]): string[] =>
+    choicesOf(controls).filter(([choice, flag]) => Reflect.get(choice, flag)).map(([choice]) => choice.value);
+
+export function showChosen(controls: readonly Control[], values: readonly string[]): void {
+    choicesOf(controls).forEach(([choice, flag]) => Reflect.set(choice, flag, values.includes(choice.value)));
+}
+
 /** Returns a list that differs when a field has other choices, also new elements with the same values. */
 export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
@@ -124,7 +131,7 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
     if (isList(controls, slot)) {
         const choices = choicesOf(controls);
         const stored = Array.isArray(slot.get()) ? Array.from(slot.get() as unknown[]) : [];
-        const chosen = choices.filter(([choice, flag]) => Reflect.get(choice, flag)).map(([choice]) => choice.value);
+        const chosen = chosenIn(controls);
         // A value for which the page has no choice stays.
         const kept = stored.filter((each) => chosen.includes(String(each)) || !choices.some(([choice]) => choice.value === String(each)));
         return parseList([...kept, ...chosen.filter((each) => !kept.map(String).includes(each))], slot);
@@ -219,8 +226,7 @@ export function show(controls: readonly Control[], slot: Slot): void {
         }
     }
     if (isList(controls, slot)) {
-        const stored = Array.isArray(value) ? value.map(String) : [];
-        choicesOf(controls).forEach(([choice, flag]) => Reflect.set(choice, flag, stored.includes(choice.value)));
+        showChosen(controls, Array.isArray(value) ? value.map(String) : []);
         return;
     }
     for (const control of controls) {

@@ -7,6 +7,7 @@ import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
 import { guardDrop } from "./drops.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
+import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } from "./suggested.js";
@@ -69,6 +70,8 @@ export interface BoundEditor {
     /** Shows {@link Binding.cursors} again. It is not called for edits, which move the cursors, too. */
     cursorsChanged(): void;
     readOnlyChanged(): void;
+    /** Gives the editor the focus and its selection again. Only editors that lose the focus while they are read-only have it. */
+    focus?(): void;
 }
 
 export function collaborativeText(text: Text): CollaborativeText {
@@ -130,6 +133,8 @@ export class Binding {
     /* Whether the present composition has made an edit. */
     #composed = false;
     #endDrag: (() => void) | undefined;
+    /* Whether the editor had the focus when it became read-only. */
+    #interrupted = false;
 
     constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
@@ -179,14 +184,14 @@ export class Binding {
         }
         const rights = container ?? session;
         if (rights) {
-            this.#ends.push(rights.onReadOnlyChanged(() => editor.readOnlyChanged()));
+            this.#ends.push(rights.onReadOnlyChanged(() => this.#followRights()));
         }
         if (container) {
             // A closed document refuses edits, although the user's rights have not changed.
-            this.#ends.push(container.on("closed", () => editor.readOnlyChanged()));
+            this.#ends.push(container.on("closed", () => this.#followRights()));
             // A new token can be limited to other parts, and a missing part can be added.
             for (const event of ["connected", "channelAttached"] as const) {
-                this.#ends.push((container as unknown as Parts).on(event, () => editor.readOnlyChanged()));
+                this.#ends.push((container as unknown as Parts).on(event, () => this.#followRights()));
             }
         }
         this.#listen("compositionstart", () => {
@@ -299,6 +304,18 @@ export class Binding {
 
     get readOnly(): boolean {
         return this.#isReadOnly();
+    }
+
+    /* Lets a user go on typing after a lock, unless they are elsewhere by then. */
+    #followRights(): void {
+        const { editor, readOnly } = this;
+        const element = editor.focus && editor.dom as HTMLElement;
+        const resumes = this.#interrupted && !readOnly;
+        this.#interrupted = readOnly && (this.#interrupted || isActive(element));
+        editor.readOnlyChanged();
+        if (resumes) {
+            refocus(element, () => editor.focus?.());
+        }
     }
 
     /**

@@ -62,6 +62,7 @@ export class Connection {
             cursorsChanged: whileAttached(() => this.#showCursors()),
             // Updating the view evaluates the property "editable".
             readOnlyChanged: whileAttached(() => this.#dispatch(view.state.tr)),
+            focus: whileAttached(() => view.focus()),
         }, suggester);
         try {
             this.mirror = this.#read();

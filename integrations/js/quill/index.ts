@@ -104,6 +104,7 @@ class Connection implements Collaboration {
             },
             cursorsChanged: () => this.#overlay.update(),
             readOnlyChanged: () => this.#followRights(),
+            focus: () => quill.focus({ preventScroll: true }),
         });
         this.#overlay = new Overlay(quill, () => (this.#composing ? undefined : this.#binding.cursors()
             .map((cursor) => ({ ...cursor, anchor: this.#view.index(cursor.anchor), head: this.#view.index(cursor.head) }))));

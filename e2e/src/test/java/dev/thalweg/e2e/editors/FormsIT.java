@@ -74,7 +74,11 @@ class FormsIT {
 
     record Contact(String name, String phone, Optional<String> mail, Optional<List<Payment>> pays) {}
 
-    record Delivery(int days, String note) {}
+    record Delivery(int days, String note, Optional<Priority> priority, Optional<List<Payment>> pays) {
+        Delivery(int days, String note) {
+            this(days, note, Optional.empty(), Optional.empty());
+        }
+    }
 
     record Order(String title, Optional<BigDecimal> budget, Optional<LocalDate> due, boolean urgent, Priority priority,
             Payment payment, Handle notes, List<Line> lines, List<Payment> accepted, Optional<Instant> call,
@@ -725,11 +729,18 @@ class FormsIT {
         Page ada = open("plain", "Ada", Scopes.ALL);
         String controls = """
                 () => document.forms[0].insertAdjacentHTML("beforeend",
-                    `<input name="delivery.days" type="number"> <input name="delivery.note">`)""";
+                    `<input name="delivery.days" type="number"> <input name="delivery.note">
+                    <input name="delivery.priority" type="radio" value="LOW">
+                    <input name="delivery.priority" type="radio" value="HIGH">
+                    <input name="delivery.pays" type="checkbox" value="CARD">
+                    <input name="delivery.pays" type="checkbox" value="INVOICE">`)""";
         ada.evaluate(controls);
+        control(ada, "delivery.priority").last().press("Space");
+        control(ada, "delivery.pays").all().forEach(box -> box.press("Space"));
         enter(control(ada, "delivery.note"), "Gate #2");
         enter(control(ada, "delivery.days"), "3");
-        assertThat(ada.locator(".thalweg-error")).hasText(new String[] {"No number signs", "No number signs"});
+        assertThat(ada.getByText("No number signs")).hasCount(4);
+        assertThat(ada.locator("[name^=delivery]:checked")).hasCount(3);
         assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
 
         ada.onDialog(Dialog::accept);
@@ -738,7 +749,8 @@ class FormsIT {
         ada.evaluate(controls);
         assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
         enter(control(ada, "delivery.note"), "Gate 2");
-        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2")));
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
+                Optional.of(List.of(Payment.CARD, Payment.INVOICE)))));
     }
 
     @ParameterizedTest

@@ -123,6 +123,26 @@ class RejectedEditsIT {
         }
     }
 
+    @Test
+    void typingContinuesAfterALock() throws Exception {
+        try (StaticServer pages = EditorPages.serve("prosemirror")) {
+            Page page = browser.visit(pages.address("/prosemirror.html"), new Browser.NewContextOptions());
+            page.evaluate("options => start(options)", Map.of("url", service.address(), "binding", "tiptap", "kind",
+                    "SharedString", "html", "<p>one.</p>", "key", KEY));
+            page.evaluate("() => { ada.editor.view.focus(); ada.editor.commands.setTextSelection(4); }");
+            String id = (String) page.evaluate("ada.container.id");
+            service.client("backend").lock(id).join();
+            page.waitForFunction("() => document.activeElement === document.body && !bob.editor.view.editable");
+
+            service.client("backend").unlock(id).join();
+            page.waitForFunction("() => ada.editor.view.editable && bob.editor.view.editable");
+            page.keyboard().type(" two");
+
+            awaitParagraph(page, "one two.");
+            assertThat(page.evaluate("bob.writes")).isEqualTo(0);
+        }
+    }
+
     /* A batch ends with a timer, which browsers can delay for the next keys. */
     private static void endBatch(Page page) {
         page.evaluate("() => ada.container.edit(() => {})");
