@@ -88,6 +88,21 @@
       <properties>
         <thalweg.cases>100000</thalweg.cases>
       </properties>
+      <!-- PIT mutates only the modules that are named directly. -->
+      <dependencies>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-base</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-crdt</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
