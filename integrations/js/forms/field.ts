@@ -165,6 +165,9 @@ export abstract class Field {
         this.#enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
         const value = snapshot(slot?.get());
         const changed = !sameJson(value, this.#stored);
+        if (changed && this.#typed && Array.isArray(value)) {
+            this.#followList(Array.isArray(this.#stored) ? this.#stored.map(String) : [], value.map(String));
+        }
         this.#stored = value;
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
         if (changed && this.#refused && (this.#isStored() || !waits && !this.focused)) {
@@ -183,6 +186,15 @@ export abstract class Field {
         this.#show();
         if (unblocked && this.#typed && !this.#refused) {
             this.#continueIn(this.element);
+        }
+    }
+
+    /* Choices that are not written follow those of other users, which writing them would otherwise remove. */
+    #followList(before: readonly string[], after: readonly string[]): void {
+        if (this.#chosen) {
+            const own = this.text.split("\n").filter(Boolean);
+            const kept = after.filter((each) => own.includes(each) || !before.includes(each));
+            this.text = [...new Set([...kept, ...own.filter((each) => !before.includes(each))])].join("\n");
         }
     }
 
@@ -257,8 +269,8 @@ export abstract class Field {
             }
             return entered;
         });
-        // A list takes several edits.
-        if (Array.isArray(value)) {
+        // A list takes several edits, also in a new object.
+        if (Array.isArray(value) || slot.missing) {
             container.edit(edit);
         } else {
             edit();
@@ -361,6 +373,7 @@ export abstract class Field {
             return false;
         }
         this.text = text;
+        this.#chosen = this.slot()?.type === "array";
         this.#set(true, problem, problem !== undefined);
         if (problem && this.#isStored()) {
             this.discard();

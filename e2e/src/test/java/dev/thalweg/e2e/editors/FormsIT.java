@@ -63,6 +63,13 @@ class FormsIT {
     private static final String TOO_MUCH = "At most <b>5000</b>";
     private static final String EDITOR = "data-thalweg-editor";
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final String DELIVERY = """
+            () => document.forms[0].insertAdjacentHTML("beforeend",
+                `<input name="delivery.days" type="number"> <input name="delivery.note">
+                <input name="delivery.priority" type="radio" value="LOW">
+                <input name="delivery.priority" type="radio" value="HIGH">
+                <input name="delivery.pays" type="checkbox" value="CARD">
+                <input name="delivery.pays" type="checkbox" value="INVOICE">`)""";
 
     enum Priority { LOW, HIGH }
 
@@ -704,9 +711,7 @@ class FormsIT {
     void anOptionalObjectKeepsAWaitingValueWhileItsCreatorUndoesAndRetypes() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         Page bob = open("plain", "Bob", Scopes.ALL);
-        List.of(ada, bob).forEach(page -> page.evaluate("""
-                () => document.forms[0].insertAdjacentHTML("beforeend",
-                    `<input name="delivery.days" type="number"> <input name="delivery.note">`)"""));
+        List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
         String problem = "text => document.forms[0].elements['delivery.note'].validationMessage.includes(text)";
         enter(control(bob, "delivery.note"), "Gate 2");
         bob.waitForFunction(problem, "related fields");
@@ -725,16 +730,25 @@ class FormsIT {
     }
 
     @Test
+    void aWaitingTickKeepsThoseOfOtherUsers() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
+        control(ada, "delivery.pays").first().press("Space");
+        control(bob, "delivery.pays").last().press("Space");
+        enter(control(bob, "delivery.days"), "3");
+        assertThat(control(ada, "delivery.days")).hasValue("3");
+
+        control(ada, "delivery.pays").first().press("Enter");
+
+        awaitStored(order -> order.delivery().flatMap(Delivery::pays),
+                Optional.of(List.of(Payment.INVOICE, Payment.CARD)));
+    }
+
+    @Test
     void aRejectedObjectReturnsToAllItsControls() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        String controls = """
-                () => document.forms[0].insertAdjacentHTML("beforeend",
-                    `<input name="delivery.days" type="number"> <input name="delivery.note">
-                    <input name="delivery.priority" type="radio" value="LOW">
-                    <input name="delivery.priority" type="radio" value="HIGH">
-                    <input name="delivery.pays" type="checkbox" value="CARD">
-                    <input name="delivery.pays" type="checkbox" value="INVOICE">`)""";
-        ada.evaluate(controls);
+        ada.evaluate(DELIVERY);
         control(ada, "delivery.priority").last().press("Space");
         control(ada, "delivery.pays").all().forEach(box -> box.press("Space"));
         enter(control(ada, "delivery.note"), "Gate #2");
@@ -746,7 +760,7 @@ class FormsIT {
         ada.onDialog(Dialog::accept);
         ada.reload();
         assertThat(ada.locator("#status")).hasText("connected");
-        ada.evaluate(controls);
+        ada.evaluate(DELIVERY);
         assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
         enter(control(ada, "delivery.note"), "Gate 2");
         awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
