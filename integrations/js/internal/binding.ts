@@ -133,7 +133,7 @@ export class Binding {
     /* Whether the present composition has made an edit. */
     #composed = false;
     #endDrag: (() => void) | undefined;
-    /* Whether the editor had the focus when it became read-only. */
+    /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
 
     constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
@@ -181,6 +181,9 @@ export class Binding {
             };
             suggester.editors.add(record);
             this.#ends.push(() => suggester.editors.delete(record));
+        }
+        if (editor.focus) {
+            this.#listen("pointerdown", () => (this.#interrupted = false), (editor.dom as Element).ownerDocument);
         }
         const rights = container ?? session;
         if (rights) {
@@ -269,9 +272,9 @@ export class Binding {
         return this.#delayed.length > 0;
     }
 
-    #listen(event: string, listener: (event: Event) => void): void {
-        this.editor.dom.addEventListener(event, listener, true);
-        this.#ends.push(() => this.editor.dom.removeEventListener(event, listener, true));
+    #listen(event: string, listener: (event: Event) => void, target = this.editor.dom): void {
+        target.addEventListener(event, listener, true);
+        this.#ends.push(() => target.removeEventListener(event, listener, true));
     }
 
     /* A remote edit to the text that an input method is composing would end the composition and leave its draft behind. */

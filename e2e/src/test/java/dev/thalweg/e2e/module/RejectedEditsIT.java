@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients in Java, in a browser and of Fluid, with an embedded service that has a rule, limited tokens and locks. */
 @Tag("interop")
@@ -123,8 +125,9 @@ class RejectedEditsIT {
         }
     }
 
-    @Test
-    void typingContinuesAfterALock() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void typingContinuesAfterALockUnlessTheUserHasClicked(boolean clicks) throws Exception {
         try (StaticServer pages = EditorPages.serve("prosemirror")) {
             Page page = browser.visit(pages.address("/prosemirror.html"), new Browser.NewContextOptions());
             page.evaluate("options => start(options)", Map.of("url", service.address(), "binding", "tiptap", "kind",
@@ -133,12 +136,15 @@ class RejectedEditsIT {
             String id = (String) page.evaluate("ada.container.id");
             service.client("backend").lock(id).join();
             page.waitForFunction("() => document.activeElement === document.body && !bob.editor.view.editable");
+            if (clicks) {
+                page.mouse().click(1, 1);
+            }
 
             service.client("backend").unlock(id).join();
             page.waitForFunction("() => ada.editor.view.editable && bob.editor.view.editable");
             page.keyboard().type(" two");
 
-            awaitParagraph(page, "one two.");
+            awaitParagraph(page, clicks ? "one." : "one two.");
             assertThat(page.evaluate("bob.writes")).isEqualTo(0);
         }
     }
