@@ -34,6 +34,10 @@ export abstract class Field {
     #refused = false;
     /* Whether it was chosen. */
     #chosen = false;
+    /* Whether the field's object was missing at the last refresh, and this field has not created it since. */
+    #missing = false;
+    /* The value that was waiting when another user created that object. */
+    #own: string | undefined;
     #problem: Problem | undefined;
     #enabled = true;
     #stored: unknown;
@@ -138,7 +142,7 @@ export abstract class Field {
 
     /** Call it when the user has changed the typed value. */
     protected type(): void {
-        this.#chosen = false;
+        [this.#chosen, this.#own] = [false, undefined];
         this.#set(true, undefined);
     }
 
@@ -165,8 +169,8 @@ export abstract class Field {
         this.#enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
         const value = snapshot(slot?.get());
         const changed = !sameJson(value, this.#stored);
-        if (changed && this.#typed && Array.isArray(value)) {
-            this.#followList(Array.isArray(this.#stored) ? this.#stored.map(String) : [], value.map(String));
+        if (slot) {
+            this.#followObject(slot, changed, value);
         }
         this.#stored = value;
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
@@ -189,12 +193,23 @@ export abstract class Field {
         }
     }
 
-    /* Choices that are not written follow those of other users, which writing them would otherwise remove. */
-    #followList(before: readonly string[], after: readonly string[]): void {
-        if (this.#chosen) {
-            const own = this.text.split("\n").filter(Boolean);
-            const kept = after.filter((each) => own.includes(each) || !before.includes(each));
-            this.text = [...new Set([...kept, ...own.filter((each) => !before.includes(each))])].join("\n");
+    /* Keeps a value that waits for its object apart from what another user stores there, who may undo that again. */
+    #followObject(slot: Slot, changed: boolean, value: unknown): void {
+        const missing = slot.missing === true;
+        if (this.#missing && !missing) {
+            this.#own = this.#refused ? this.text : undefined;
+        } else if (missing && this.#own !== undefined) {
+            // A text counts as typed only if it differs from what was shown.
+            this.showStored(slot, true);
+            this.text = this.#own;
+            [this.#typed, this.#problem, this.#refused, this.#own] = [true, INCOMPLETE, true, undefined];
+        } else if (changed && !this.#typed) {
+            this.#own = undefined;
+        }
+        this.#missing = missing;
+        if (changed && this.#typed && this.#own !== undefined && slot.type === "array") {
+            // Writing the list would otherwise remove the choices of others.
+            this.text = [...new Set([...Array.isArray(value) ? value.map(String) : [], ...this.#own.split("\n")])].filter(Boolean).join("\n");
         }
     }
 
@@ -242,7 +257,7 @@ export abstract class Field {
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
         if (slot) {
-            this.#chosen = true;
+            [this.#chosen, this.#own] = [true, undefined];
             const problem = this.#write(slot, parse(slot), this.text);
             // The choice stays until the user has filled in the rest of its object.
             this.#set(problem === INCOMPLETE, problem, problem === INCOMPLETE);
@@ -288,6 +303,7 @@ export abstract class Field {
     }
 
     #wrote(text: string | undefined): void {
+        [this.#missing, this.#own] = [false, undefined];
         if (this.#written && this.string === undefined) {
             this.#corrected.push(this.#written.value);
         }
@@ -302,6 +318,7 @@ export abstract class Field {
 
     /** Drops what the user has typed. */
     discard(): void {
+        this.#own = undefined;
         this.#set(false, undefined);
         this.refresh();
     }
@@ -358,7 +375,7 @@ export abstract class Field {
     /** Returns the typed value with what is needed to find its field again. */
     kept(): Kept {
         const { source } = this.scope;
-        const text = this.text;
+        const text = this.#own ?? this.text;
         return source.removed() ? { name: this.name, text } : { name: this.name, text, key: this.key(), context: this.context() };
     }
 
@@ -373,7 +390,6 @@ export abstract class Field {
             return false;
         }
         this.text = text;
-        this.#chosen = this.slot()?.type === "array";
         this.#set(true, problem, problem !== undefined);
         if (problem && this.#isStored()) {
             this.discard();

@@ -730,13 +730,20 @@ class FormsIT {
     }
 
     @Test
-    void aWaitingTickKeepsThoseOfOtherUsers() throws IOException {
+    void waitingValuesStayApartFromThoseOfOtherUsers() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         Page bob = open("plain", "Bob", Scopes.ALL);
         List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
         control(ada, "delivery.pays").first().press("Space");
         control(bob, "delivery.pays").last().press("Space");
+        List.of(ada, bob).forEach(page -> enter(control(page, "delivery.note"), "Gate 2"));
         enter(control(bob, "delivery.days"), "3");
+        assertThat(control(ada, "delivery.days")).hasValue("3");
+        bob.evaluate("container.undo()");
+        assertThat(control(ada, "delivery.days")).hasValue("");
+        assertThat(control(ada, "delivery.note")).hasValue("Gate 2");
+        assertThat(control(ada, "delivery.pays").last()).not().isChecked();
+        bob.evaluate("container.redo()");
         assertThat(control(ada, "delivery.days")).hasValue("3");
 
         control(ada, "delivery.pays").first().press("Enter");
