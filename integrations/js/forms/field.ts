@@ -127,7 +127,9 @@ export abstract class Field {
 
     /** Call it when the user has finished a value without asking for it to be written. */
     protected leave(): void {
-        if (!this.#refused || this.#problem === UNFINISHED) {
+        // Passing through a control must not replace a value of another user that it has never shown. Lists add up.
+        const hides = this.#own !== undefined && (typeof this.#stored === "number" || typeof this.#stored === "string" && this.#stored !== "");
+        if (!this.#refused || this.#problem === UNFINISHED && !hides) {
             this.commit();
         }
     }

@@ -737,6 +737,8 @@ class FormsIT {
         control(ada, "delivery.pays").first().press("Space");
         control(bob, "delivery.pays").last().press("Space");
         List.of(ada, bob).forEach(page -> enter(control(page, "delivery.note"), "Gate 2"));
+        control(ada, "delivery.priority").first().press("Space");
+        control(bob, "delivery.priority").last().press("Space");
         enter(control(bob, "delivery.days"), "3");
         assertThat(control(ada, "delivery.days")).hasValue("3");
         bob.evaluate("container.undo()");
@@ -746,10 +748,11 @@ class FormsIT {
         bob.evaluate("container.redo()");
         assertThat(control(ada, "delivery.days")).hasValue("3");
 
-        control(ada, "delivery.pays").first().press("Enter");
+        control(ada, "delivery.priority").first().press("Tab");
+        control(ada, "delivery.pays").first().press("Tab");
 
-        awaitStored(order -> order.delivery().flatMap(Delivery::pays),
-                Optional.of(List.of(Payment.INVOICE, Payment.CARD)));
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
+                Optional.of(List.of(Payment.INVOICE, Payment.CARD)))));
     }
 
     @Test
