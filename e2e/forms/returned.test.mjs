@@ -128,13 +128,14 @@ test("rejected words are those of all openings of a store", async () => {
             edit(container.initialObjects.diary);
             await setImmediate();
         }
-        await container.stored();
-        container.dispose();
+        await container.close();
         ada.diary.insertText(0, "Old text.");
         await ada.container.synced();
+        service.pause(client);
         container = await client.open("reopened", schema);
     }
     const returned = new Promise((resolve) => container.watchReturnedWork(([work]) => work && resolve(work)));
+    service.resume(client);
     assert.deepEqual(affectedBy(await returned).words, ["Sow peas"]);
 });
 
