@@ -128,10 +128,14 @@ export abstract class Field {
     /** Call it when the user has finished a value without asking for it to be written. */
     protected leave(): void {
         // Passing through a control must not replace a value of another user that it has never shown. Lists add up.
-        const hides = this.#own !== undefined && (typeof this.#stored === "number" || typeof this.#stored === "string" && this.#stored !== "");
-        if (!this.#refused || this.#problem === UNFINISHED && !hides) {
+        if (!this.#refused || this.#problem === UNFINISHED && (!this.#competes() || Array.isArray(this.#stored))) {
             this.commit();
         }
+    }
+
+    /* Whether another user has stored a value while this one was waiting for its object. */
+    #competes(): boolean {
+        return this.#own !== undefined && this.#stored !== false && String((this.#stored as string | undefined) ?? "") !== "";
     }
 
     protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
@@ -378,7 +382,8 @@ export abstract class Field {
     kept(): Kept {
         const { source } = this.scope;
         const text = this.#own ?? this.text;
-        return source.removed() ? { name: this.name, text } : { name: this.name, text, key: this.key(), context: this.context() };
+        // In the next control, nothing would tell that the value hides that of another user.
+        return source.removed() || this.#competes() ? { name: this.name, text } : { name: this.name, text, key: this.key(), context: this.context() };
     }
 
     /** Returns a text that differs if the value has changed, or if the key now belongs to another row. */

@@ -11,7 +11,7 @@ const PREFIX = Symbol.for("thalweg.typed");
 export interface Kept {
     readonly name: string;
     readonly text: string;
-    /** That of its field, unless the field is gone. */
+    /** That of its field, unless the field is gone or the value must not return to it. */
     readonly key?: string | undefined;
     /** That of its field. The value returns to the control only if this is still the same. */
     readonly context?: string | undefined;
