@@ -271,6 +271,57 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <!-- The report has only the modules that are named directly. -->
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-base</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-crdt</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-protocol</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-dds</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-client</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-replication</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-localfirst</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-journals</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-embedded</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-service-cluster</artifactId>
+          <version>${project.version}</version>
+        </dependency>
       </dependencies>
       <build>
         <plugins>
