@@ -36,7 +36,7 @@ export abstract class Field {
     #chosen = false;
     /* Whether the field's object was missing at the last refresh, and this field has not created it since. */
     #missing = false;
-    /* The value that was waiting when another user created that object. */
+    /* The value that was waiting when another user created that object, or changed the field. */
     #own: string | undefined;
     #problem: Problem | undefined;
     #enabled = true;
@@ -133,7 +133,7 @@ export abstract class Field {
         }
     }
 
-    /* Whether another user has stored a value while this one was waiting for its object. */
+    /* Whether another user has stored a value while this one was waiting. */
     #competes(): boolean {
         return this.#own !== undefined && this.#stored !== false && String((this.#stored as string | undefined) ?? "") !== "";
     }
@@ -176,12 +176,16 @@ export abstract class Field {
         const value = snapshot(slot?.get());
         const changed = !sameJson(value, this.#stored);
         if (slot) {
-            this.#followObject(slot, changed, value);
+            this.#keepApart(slot, changed, value);
         }
         this.#stored = value;
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
-        if (changed && this.#refused && (this.#isStored() || !waits && !this.focused)) {
+        if (changed && this.#refused && this.#isStored()) {
             [this.#typed, this.#problem, this.#refused] = [false, undefined, false];
+        } else if (changed && this.#refused && !waits && !this.focused) {
+            const text = this.#own ?? this.text;
+            [this.#typed, this.#problem, this.#refused, this.#own] = [false, undefined, false, undefined];
+            this.scope.page.unsaved.giveBack({ name: this.name, text });
         } else if (this.#problem === INCOMPLETE && slot && !slot.missing) {
             // Another user has created the object, perhaps with a value of this field.
             this.#problem = UNFINISHED;
@@ -199,11 +203,12 @@ export abstract class Field {
         }
     }
 
-    /* Keeps a value that waits for its object apart from what another user stores there, who may undo that again. */
-    #followObject(slot: Slot, changed: boolean, value: unknown): void {
+    /* Keeps a value that is not written apart from what another user stores in its field or object, who may undo that again. */
+    #keepApart(slot: Slot, changed: boolean, value: unknown): void {
         const missing = slot.missing === true;
-        if (this.#missing && !missing) {
-            this.#own = this.#refused ? this.text : undefined;
+        const held = this.#refused || this.#typed && !this.#enabled;
+        if (!missing && (this.#missing || changed && held && this.#own === undefined)) {
+            this.#own = held ? this.text : undefined;
         } else if (missing && this.#own !== undefined) {
             // A text counts as typed only if it differs from what was shown.
             this.showStored(slot, true);

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.PlaywrightException;
 import dev.thalweg.e2e.editors.FormUser.Element;
 import dev.thalweg.e2e.editors.FormUser.Value;
+import dev.thalweg.e2e.support.EditorPages;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
@@ -148,6 +149,11 @@ class FormsRandomIT {
             }
         }
         assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void optionalObjectsKeepTheirValuesInNode() throws IOException {
+        EditorPages.runInNode("forms-random");
     }
 
     private FormUser user(String name, EmbeddedService service) throws IOException {

@@ -1,0 +1,177 @@
+package dev.thalweg.e2e.editors;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Page;
+import dev.thalweg.protocol.Scopes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Values that a form cannot write yet, while another user edits their field or their optional object. */
+@Tag("interop")
+class WaitingValuesIT extends OrderForms {
+    private static final String DELIVERY = """
+            () => document.forms[0].insertAdjacentHTML("beforeend",
+                `<input name="delivery.days" type="number"> <input name="delivery.note">
+                <input name="delivery.priority" type="radio" value="LOW">
+                <input name="delivery.priority" type="radio" value="HIGH">
+                <input name="delivery.pays" type="checkbox" value="CARD">
+                <input name="delivery.pays" type="checkbox" value="INVOICE">`)""";
+
+    @Test
+    void twoUsersBeginTheSameOptionalObject() throws IOException {
+        String controls = """
+                () => document.forms[0].insertAdjacentHTML("beforeend",
+                    `<input name="contact.name"> <input name="contact.phone"> <input name="contact.mail">
+                    <input name="contact.pays" type="checkbox" value="CARD">
+                    <input name="contact.pays" type="checkbox" value="INVOICE">`)""";
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(controls));
+        bob.evaluate("container.disconnect()");
+        enter(control(ada, "contact.name"), "Depot");
+        control(ada, "contact.pays").first().check();
+        awaitStored(order -> order.contact().flatMap(Contact::pays), Optional.of(List.of(Payment.CARD)));
+        control(bob, "contact.pays").last().check();
+        enter(control(bob, "contact.phone"), "0731");
+        control(bob, "title").selectText();
+        bob.keyboard().press("Control+c");
+        control(bob, "contact.mail").press("Control+v");
+        bob.keyboard().type("@example");
+        bob.evaluate("container.connect()");
+        assertThat(control(bob, "contact.name")).hasValue("Depot");
+        bob.keyboard().type(".org\n");
+        awaitStored(Order::contact, Optional.of(new Contact("Depot", "0731", Optional.of("Tools@example.org"),
+                Optional.of(List.of(Payment.INVOICE, Payment.CARD)))));
+
+        ada.reload();
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.evaluate(controls);
+        assertThat(control(ada, "contact.name")).hasValue("Depot");
+        assertThat(control(ada, "contact.phone")).hasValue("0731");
+    }
+
+    @Test
+    void anOptionalObjectKeepsAWaitingValueWhileItsCreatorUndoesAndRetypes() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
+        String problem = "text => document.forms[0].elements['delivery.note'].validationMessage.includes(text)";
+        enter(control(bob, "delivery.note"), "Gate 2");
+        bob.waitForFunction(problem, "related fields");
+        enter(control(ada, "delivery.days"), "3");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "")));
+        bob.waitForFunction(problem, "not saved yet");
+        ada.waitForFunction("!container.dirty");
+        ada.evaluate("container.disconnect(), container.undo()");
+        enter(control(ada, "delivery.days"), "5");
+        control(bob, "delivery.note").press("Enter");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2")));
+
+        ada.evaluate("container.connect()");
+
+        awaitStored(Order::delivery, Optional.of(new Delivery(5, "Gate 2")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Gate 2", "Gate 5"})
+    void waitingValuesStayApartFromThoseOfOtherUsers(String note) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
+        control(ada, "delivery.pays").first().press("Space");
+        control(bob, "delivery.pays").last().press("Space");
+        enter(control(ada, "delivery.note"), note);
+        enter(control(bob, "delivery.note"), "Gate 2");
+        control(ada, "delivery.priority").first().press("Space");
+        control(bob, "delivery.priority").last().press("Space");
+        enter(control(bob, "delivery.days"), "3");
+        assertThat(control(ada, "delivery.days")).hasValue("3");
+        bob.evaluate("container.undo()");
+        assertThat(control(ada, "delivery.days")).hasValue("");
+        assertThat(control(ada, "delivery.note")).hasValue(note);
+        assertThat(control(ada, "delivery.pays").last()).not().isChecked();
+        bob.evaluate("container.redo()");
+        assertThat(control(ada, "delivery.days")).hasValue("3");
+
+        control(ada, "delivery.priority").first().press("Tab");
+        control(ada, "delivery.pays").first().press("Tab");
+
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
+                Optional.of(List.of(Payment.INVOICE, Payment.CARD)))));
+        reloadWithDelivery(ada);
+        assertThat(control(ada, "delivery.note")).hasValue("Gate 2");
+        assertThat(ada.getByText("Gate 5")).hasCount(note.equals("Gate 5") ? 1 : 0);
+    }
+
+    private static void reloadWithDelivery(Page page) {
+        page.onDialog(Dialog::accept);
+        page.reload();
+        assertThat(page.locator("#status")).hasText("connected");
+        page.evaluate(DELIVERY);
+    }
+
+    @Test
+    void aRejectedObjectReturnsToAllItsControls() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate(DELIVERY);
+        control(ada, "delivery.priority").last().press("Space");
+        control(ada, "delivery.pays").all().forEach(box -> box.press("Space"));
+        enter(control(ada, "delivery.note"), "Gate #2");
+        enter(control(ada, "delivery.days"), "3");
+        assertThat(ada.getByText("No number signs")).hasCount(4);
+        assertThat(ada.locator("[name^=delivery]:checked")).hasCount(3);
+        assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
+
+        reloadWithDelivery(ada);
+        assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
+        enter(control(ada, "delivery.note"), "Gate 2");
+        awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
+                Optional.of(List.of(Payment.CARD, Payment.INVOICE)))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react"})
+    void aRejectedValueIsReturnedWhenAnotherUserWritesItsField(String binding) throws IOException {
+        Page ada = open(binding, "Ada", Scopes.ALL);
+        Page bob = open(binding, "Bob", Scopes.ALL);
+        type(control(ada, "title"), "Order #7");
+        ada.keyboard().press("Tab");
+        assertThat(ada.getByText("No number signs")).isVisible();
+
+        enter(control(bob, "title"), "Spares");
+
+        assertThat(control(ada, "title")).hasValue("Spares");
+        assertThat(ada.locator(".thalweg-returned q")).hasText("Order #7");
+        ada.reload();
+        assertThat(ada.locator(".thalweg-returned q")).hasText("Order #7");
+    }
+
+    @Test
+    void passingAValueFromBeforeAReloadKeepsALaterOneOfAnotherUser() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        type(control(ada, "title"), "Old");
+        service.client("backend").lock(id).join();
+        assertThat(control(ada, "title")).isDisabled();
+        ada.onDialog(Dialog::accept);
+        ada.reload();
+        assertThat(control(ada, "title")).hasValue("Old");
+        service.client("backend").unlock(id).join();
+        assertThat(control(bob, "title")).isEnabled();
+        enter(control(bob, "title"), "New");
+        ada.waitForFunction("order.title === 'New'");
+
+        control(ada, "title").press("Tab");
+        enter(control(ada, "budget"), "5");
+
+        awaitStored(order -> order.title() + " " + order.budget().orElse(null), "New 5");
+        assertThat(control(ada, "title")).hasValue("Old");
+    }
+}
