@@ -198,20 +198,32 @@ final class Duplicates {
         Set<@Nullable Object> later = new HashSet<>();
         Cells cells = empty.owner.cells();
         int end = arrived.isEmpty() ? 0 : cells.position(Cells.before(empty, true));
+        // The elements that were gone when the empty cell was made. An older cell of its element tells their side.
+        List<String> unseen = new ArrayList<>();
         for (int i = Cells.before(empty, false); i < end; i++) {
-            later.add(cells.at(i));
-            later.add(removed(cells.at(i)));
+            Cell cell = cells.at(i);
+            String element = removed(cell);
+            later.add(cell);
+            if (!element.isEmpty() && element.equals(removed(empty))) {
+                unseen.clear();
+            } else if (cell.name != null && cell.name.revision.order <= empty.order) {
+                unseen.add(element);
+            } else {
+                later.add(element);
+            }
         }
+        later.addAll(unseen);
         later.remove("");
-        // Of the cells that an element and its copies have had, the first is the latest.
-        later.remove(removed(empty));
         Cell first = null;
         for (Cell left = end == 0 ? null : Cells.previous(empty); left != null
                 && (left.node == null || left.order >= emptied.revision.order); left = Cells.previous(left)) {
             Node node = left.node;
-            later.remove(removed(left));
+            // Of the cells that an element and its copies have had, the first is the latest. A newer one may hold a copy.
+            if (left.order < emptied.revision.order) {
+                later.remove(removed(left));
+            }
             if (later.contains(origins.get(left)) || (node != null
-                    ? arrived.contains(node) && later.contains(identity(node))
+                    ? node != returning && arrived.contains(node) && later.contains(identity(node))
                     : !identity.isEmpty() && identity.equals(removed(left)) && nodeOf(left) != returning
                             && arrived.contains(nodeOf(left)))) {
                 first = left;
