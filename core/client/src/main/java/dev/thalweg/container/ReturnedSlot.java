@@ -16,9 +16,9 @@ final class ReturnedSlot {
     @Nullable
     StoreSlot slot;
     private final StoredContainer owner;
-    /* What the slot has: the value of StoredCopy.unsentReplacements or -1, and that of StoredCopy.listening. */
+    /* What was last given to the slot, and for which value of StoredCopy.unsentReplacements or -1. */
+    private StoredCopy work = new StoredCopy();
     private int replacements = -1;
-    private boolean listening;
 
     /** @param claimed slots whose contents the copy has taken over. One for returned work is removed, and used again */
     ReturnedSlot(StoredContainer owner, List<StoreSlot> claimed) {
@@ -39,43 +39,43 @@ final class ReturnedSlot {
         } else if (copy.returned.isEmpty()) {
             delete(() -> write(outcome));
         } else if (present == null) {
-            replacements = -1;
             slot = owner.opening.newSlot(true);
             slot.claim(false, () -> write(outcome));
-        } else if (replacements == copy.unsentReplacements && listening == copy.listening) {
-            outcome.succeeded(true);
+        } else if (lacksWork(present)) {
+            write(present, outcome);
         } else {
-            write(present, copy, outcome);
+            outcome.succeeded(true);
         }
     }
 
     /** See {@link StoreSlot#writeAhead}. */
     void writeAhead() {
         if (slot == null && !owner.copy.returned.isEmpty()) {
-            replacements = -1;
             slot = owner.opening.newSlot(true);
             slot.claim(false, () -> {});
         }
-        if (slot != null && replacements != owner.copy.unsentReplacements) {
-            slot.writeAhead(work(slot));
+        if (slot != null && lacksWork(slot)) {
+            slot.writeAhead(work);
+            // Only an ordinary write finds out whether that has taken effect.
+            replacements = -1;
         }
     }
 
-    private StoredCopy work(StoreSlot into) {
-        StoredCopy work = new StoredCopy();
-        work.addReturnedOf(owner.copy);
+    /* Brings `work` up to date. While it stays the same object, the slot only appends the edits that its states get. */
+    private boolean lacksWork(StoreSlot into) {
+        if (replacements != owner.copy.unsentReplacements || work.listening != owner.copy.listening) {
+            replacements = owner.copy.unsentReplacements;
+            work = new StoredCopy();
+            work.addReturnedOf(owner.copy);
+        }
         into.state.address = owner.opening.address;
-        return work;
+        return !into.hasReturnedWorkOf(work);
     }
 
-    private void write(StoreSlot into, StoredCopy copy, Outcome<Boolean> outcome) {
-        StoredCopy work = work(into);
-        int written = copy.unsentReplacements;
+    private void write(StoreSlot into, Outcome<Boolean> outcome) {
         into.write(work, new Outcome<>() {
             @Override
             public void succeeded(Boolean stored) {
-                replacements = written;
-                listening = work.listening;
                 write(outcome);
             }
 

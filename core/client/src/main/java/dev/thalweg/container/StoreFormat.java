@@ -120,24 +120,36 @@ final class StoreFormat {
         }
         copy.rejected.addAll(json.optionalArray("rejected").strings());
         if (json.has("unsent")) {
-            List<UnsentEdit> unsent = new ArrayList<>();
-            for (JsonValue value : json.array("unsent").values()) {
-                JsonObject edit = JsonCasts.object(value, "unsent");
-                unsent.add(new UnsentEdit(edit.string("path"), edit.require("operation"), edit.string("reason")));
-            }
-            copy.replaceUnsent(unsent);
+            copy.replaceUnsent(edits(json.array("unsent")));
             copy.forget(copy.kept);
             states(json, "kept").forEach(copy::keep);
             if (json.has("returned")) {
                 copy.returned = states(json, "returned");
-                copy.returned.removeIf(state -> state.unsent.isEmpty());
             }
+        }
+        int index = 0;
+        for (JsonValue edits : json.optionalArray("continued").values()) {
+            if (index == copy.returned.size()) {
+                // The record with the document is damaged.
+                copy.addReturned(new StoredCopy());
+                copy.returned.get(index).unsent = new ArrayList<>();
+            }
+            copy.returned.get(index++).unsent.addAll(edits(edits));
         }
         copy.clientId = json.string("clientId");
         copy.readOnly = json.optionalBool("readOnly", false);
         copy.listening |= json.optionalBool("listening", false);
         copy.scopes = json.has("scopes") ? json.array("scopes").strings() : List.of();
         copy.user = json.get("user") instanceof JsonObject user ? user : JsonObject.EMPTY;
+    }
+
+    private static List<UnsentEdit> edits(JsonValue array) throws ProtocolException {
+        List<UnsentEdit> edits = new ArrayList<>();
+        for (JsonValue value : JsonCasts.array(array, "unsent").values()) {
+            JsonObject edit = JsonCasts.object(value, "unsent");
+            edits.add(new UnsentEdit(edit.string("path"), edit.require("operation"), edit.string("reason")));
+        }
+        return edits;
     }
 
     private List<StoredCopy> states(JsonObject json, String name) throws ProtocolException {
@@ -215,15 +227,16 @@ final class StoreFormat {
      * @param batches   the same for its batches, or -1 to replace theirs
      * @param withdrawn the ids of the batches that earlier records have and the copy lacks
      * @param rejected  the number of its {@link StoredCopy#rejected} ids that earlier records have
-     * @param unsent    whether its unsent edits have changed
+     * @param returned  its {@link StoredCopy#returnedEdits} in earlier records, or null to replace all that it has for
+     *                  the application
      */
     static byte[] changes(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
-            int rejected, boolean unsent) {
-        return Utf8.encode(changesText(number, copy, messages, batches, withdrawn, rejected, unsent));
+            int rejected, @Nullable List<Integer> returned) {
+        return Utf8.encode(changesText(number, copy, messages, batches, withdrawn, rejected, returned));
     }
 
     private static String changesText(int number, StoredCopy copy, int messages, int batches, List<String> withdrawn,
-            int rejected, boolean unsent) {
+            int rejected, @Nullable List<Integer> returned) {
         StringBuilder texts = new StringBuilder("\n");
         JsonWriter writer = begin(number, Outbox.part(copy.messages, messages, copy.messages.size()));
         writer.name("clientId").string(copy.clientId).name("readOnly").bool(copy.readOnly);
@@ -248,19 +261,29 @@ final class StoreFormat {
             copy.batches.get(i).write(writer);
         }
         writer.endArray();
-        if (unsent) {
-            writer.name("unsent").beginArray();
-            for (UnsentEdit edit : copy.unsent) {
-                writer.beginObject().name("path").string(edit.path()).name("operation").value(edit.operation())
-                        .name("reason").string(edit.reason()).endObject();
-            }
-            writer.endArray();
+        if (returned == null) {
+            write(copy.unsent, 0, writer.name("unsent"));
             writeStates(copy.kept, writer.name("kept"), texts);
             if (copy.base == null) {
                 writeStates(copy.returned, writer.name("returned"), texts);
             }
+        } else if (copy.base == null) {
+            writer.name("continued").beginArray();
+            for (int i = 0; i < returned.size(); i++) {
+                write(copy.returned.get(i).unsent, returned.get(i), writer);
+            }
+            writer.endArray();
         }
         return writer.endObject().toString() + texts;
+    }
+
+    private static void write(List<UnsentEdit> edits, int from, JsonWriter writer) {
+        writer.beginArray();
+        for (UnsentEdit edit : Outbox.part(edits, from, edits.size())) {
+            writer.beginObject().name("path").string(edit.path()).name("operation").value(edit.operation())
+                    .name("reason").string(edit.reason()).endObject();
+        }
+        writer.endArray();
     }
 
     /* Each state is a summary record and a record of changes, which follow the JSON like the texts of a summary. */
@@ -269,14 +292,14 @@ final class StoreFormat {
         for (StoredCopy state : states) {
             boolean returned = !state.unsent.isEmpty();
             String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
-            String changes = changesText(2, state, 0, -1, List.of(), 0, returned);
+            String changes = changesText(2, state, 0, -1, List.of(), 0, returned ? null : List.of());
             if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
                 writer.beginArray().number(summary.length()).number(changes.length()).endArray();
                 texts.append(summary).append(changes);
             } else if (returned) {
                 StoredCopy edits = new StoredCopy();
                 edits.unsent = state.unsent;
-                changes = changesText(1, edits, 0, -1, List.of(), 0, true);
+                changes = changesText(1, edits, 0, -1, List.of(), 0, null);
                 writer.beginArray().number(changes.length()).endArray();
                 texts.append(changes);
             }

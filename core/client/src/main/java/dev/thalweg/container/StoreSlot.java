@@ -53,6 +53,7 @@ final class StoreSlot {
     private int batches;
     private int withdrawn;
     private int rejected;
+    private List<Integer> returnedEdits = List.of();
     /* The size of the first record after the summary, in bytes. */
     private double firstBytes;
     /* Takes note of a write that has failed, if the records that follow the known ones show that it took effect. */
@@ -133,6 +134,7 @@ final class StoreSlot {
         int[] counts = {source.baseReplacements, source.batchReplacements, source.unsentReplacements,
             source.messages.size(), source.batches.size() + source.withdrawn.size(), source.withdrawn.size(),
             source.rejected.size()};
+        List<Integer> edits = source.returnedEdits();
         return () -> {
             written = source;
             baseReplacements = counts[0];
@@ -142,7 +144,13 @@ final class StoreSlot {
             batches = counts[4];
             withdrawn = counts[5];
             rejected = counts[6];
+            returnedEdits = edits;
         };
+    }
+
+    /** Returns whether the stream has all edits of the returned work of a copy, whose states have stayed the same. */
+    boolean hasReturnedWorkOf(StoredCopy source) {
+        return source == written && source.returnedEdits().equals(returnedEdits);
     }
 
     /**
@@ -195,7 +203,7 @@ final class StoreSlot {
         byte[] changes = LogRecord.encode("", state, StoreFormat.changes(number + records.size() + 1, source,
                 whole ? 0 : messages, reset ? -1 : batches - source.withdrawn.size(),
                 reset ? List.of() : Outbox.part(source.withdrawn, withdrawn, source.withdrawn.size()),
-                reset ? 0 : rejected, whole || source.unsentReplacements != unsentReplacements));
+                reset ? 0 : rejected, whole || source.unsentReplacements != unsentReplacements ? null : returnedEdits));
         records.add(changes);
         int size = Math.max(changes.length, records.get(0).length);
         if (size > JournalLimits.MAX_RECORD) {
@@ -258,7 +266,7 @@ final class StoreSlot {
         // After this record, a client that still uses the stream without a claim continues in another one.
         state.unsent = false;
         byte[] end = LogRecord.encode("", state,
-                StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, List.of(), 0, true));
+                StoreFormat.changes(number + 1, new StoredCopy(), 0, -1, List.of(), 0, null));
         store.journal.append(stream, version, List.of(end),
                 Outcome.then(done, extent -> store.journal.delete(stream, done)));
     }

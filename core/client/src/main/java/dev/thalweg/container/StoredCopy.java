@@ -92,6 +92,15 @@ final class StoredCopy {
         return listening && !returned.isEmpty();
     }
 
+    /** Returns the number of edits of each returned state. It grows while a state collects them, see {@link Returns}. */
+    List<Integer> returnedEdits() {
+        List<Integer> counts = new ArrayList<>();
+        for (StoredCopy state : returned) {
+            counts.add(state.unsent.size());
+        }
+        return counts;
+    }
+
     void addReturned(StoredCopy state) {
         returned = new ArrayList<>(returned);
         returned.add(state);
@@ -178,7 +187,11 @@ final class StoredCopy {
     }
 
     void addReturnedOf(StoredCopy other) {
-        other.returned.forEach(this::addReturned);
+        for (StoredCopy state : other.returned) {
+            if (!state.unsent.isEmpty()) {
+                addReturned(state);
+            }
+        }
         listening |= other.listening;
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import static dev.thalweg.container.MarkedEdit.get;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An author gets back the work that is rejected, or that arrives in a deleted place. */
@@ -153,17 +155,57 @@ class ReturnedWorkTest {
         assertThat(returned).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, false", "3, false", "5, false", "12, false", "2, true", "5, true", "12, true"})
+    void theWorkSurvivesTheEndOfTheProgramInTheMiddleOfARun(int rejections, boolean announced) {
+        typeUntil(rejections, announced);
+        reopen();
+        assertThat(text(returned.get(0).document())).isEqualTo(NOTE);
+        assertThat(returnedCharacters()).isEqualTo(NOTE);
+    }
+
     @Test
-    void theWorkSurvivesACrashInTheMiddleOfARun() {
+    void eachRejectionOfARunStoresOnlyItsEdits() {
+        get(other, SharedMap.TYPE).set("large", JsonValue.of("x".repeat(100_000)));
+        settle();
+        long[] before = {0};
+        program.container()
+                .onRejectedEdit(edit -> before[0] = program.rejected.size() == 3 ? device.written : before[0]);
+        typeUntil(12, false);
+        assertThat(program.rejected).hasSize(12);
+        assertThat(device.written - before[0]).isBetween(1L, 100_000L);
+    }
+
+    @Test
+    void laterEditsOfARunSurviveDamageToItsDocument() {
+        typeUntil(5, false);
+        String stream = device.streams().stream().filter(name -> name.contains("/returned/")).findFirst().orElseThrow();
+        device.damaged.add(stream + "#" + device.entries(stream).getFirst().version());
+        Program next = device.open(true);
+        next.container().onReturnedWork(returned::add);
+        settle();
+        assertThat(next.failures).singleElement().asString().contains("is damaged");
+        assertThat(returnedCharacters()).isEqualTo(NOTE.substring(1));
+    }
+
+    private void typeUntil(int rejections, boolean announced) {
         Container author = program.container();
         author.onRejectedEdit(edit -> {
-            if (program.rejected.size() == 5) {
-                program.kill();
+            if (program.rejected.size() == rejections) {
+                rig.timers.schedule(0, () -> {
+                    if (announced) {
+                        program.leave();
+                    }
+                    program.kill();
+                });
             }
         });
         offline(author, () -> type(author, NOTE));
-        reopen();
-        assertThat(text(returned.get(0).document())).isEqualTo(NOTE);
+    }
+
+    private String returnedCharacters() {
+        return returned.stream().flatMap(work -> work.edits().stream())
+                .map(edit -> ((JsonString) ((JsonObject) edit.operation()).get("seg")).value()).collect(joining());
     }
 
     @Test
