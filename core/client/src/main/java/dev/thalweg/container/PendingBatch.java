@@ -15,7 +15,7 @@ final class PendingBatch {
     int reference;
     /** The sequence number up to which its author had seen the edits of others, or -1 if one is known to be unseen. */
     int seen = -1;
-    /** Counts the batches that the container has made; 0 for others. */
+    /** Increases with each batch that the container has made; 0 for others. */
     int number;
     /** Whether it comes from a store, so that another client may have sent it. */
     boolean inherited;

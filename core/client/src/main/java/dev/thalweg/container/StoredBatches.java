@@ -202,9 +202,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         submissions.referTo(container.sequenceNumber());
         batch.reference = stored.reference;
         batch.seen = stored.seen;
-        batch.inherited = true;
         origins.add(StoredBatch.origin(stored.id));
-        submissions.pending.add(batch);
+        submissions.inherit(batch);
     }
 
     /** Submits a stored operation, and applies it if that is possible. */

@@ -244,6 +244,13 @@ final class Submissions implements BatchOrder {
         transmit(batch);
     }
 
+    /** Adds a batch of an earlier container to the pending ones. It has no number, but changes {@link #latest}. */
+    void inherit(PendingBatch batch) {
+        made++;
+        batch.inherited = true;
+        pending.add(batch);
+    }
+
     /** Adds a batch to the pending ones, and sends it if there is a connection. */
     void transmit(PendingBatch batch) {
         pending.add(batch);

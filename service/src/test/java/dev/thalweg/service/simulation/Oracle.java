@@ -234,6 +234,10 @@ final class Oracle {
             if (item != null) {
                 boolean added = change.adds.contains(name);
                 item.insertedAfter = added ? change.container.sequenceNumber() : item.insertedAfter;
+                if (item.lostBy == change.tab.user && change.removes.contains(name) && !change.reverts) {
+                    // The user has deleted the card before hearing where their move has taken it.
+                    item.lostBy = null;
+                }
                 if (item.owner == change.tab.user && !change.after.has(name)) {
                     item.droppedIn.add(change.tab);
                 } else if (added && (change.followsPending || item.arrived || !change.reverts)) {
