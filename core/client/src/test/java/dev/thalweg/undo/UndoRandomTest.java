@@ -7,6 +7,7 @@ import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -24,11 +25,11 @@ import org.junit.jupiter.api.Test;
  * sequenced operations.
  *
  * <p>Every write has a unique value. Remove the undone writes from the sequence, and move those that were pending at their
- * redo to its position: the last remaining write is then the expected final value. This holds exactly while only one client
- * uses undo. If several do, one client may restore what another one removes at the same time, but never a value older
- * than the last remaining write. In an OR-map of registers, the greatest timestamp wins. The same rule applies if each
- * client has processed all previous writes before it writes. Otherwise, the test only verifies that undo does not
- * replace another client's value and that all replicas converge.
+ * redo to its position: the last remaining write is then the expected final value, unless its client has redone a later one.
+ * This holds exactly while only one client uses undo. If several do, one client may restore what another one removes at the
+ * same time, but never a value older than the last remaining write. In an OR-map of registers, the greatest timestamp wins.
+ * The same rule applies if each client has processed all previous writes before it writes. Otherwise, the test only verifies
+ * that undo does not replace another client's value and that all replicas converge.
  */
 class UndoRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.cases", 1_000);
@@ -70,6 +71,12 @@ class UndoRandomTest {
     }
 
     @Test
+    void redoesAnAcknowledgedWriteAfterAPendingOne() {
+        run(TrackedValues.DIRECTORY, 12_381, 12_382, Mode.ONE_UNDOES);
+        run(TrackedValues.CELL, 85_119, 85_120, Mode.ONE_UNDOES);
+    }
+
+    @Test
     void undoesSequentialOrMapWrites() {
         run(TrackedValues.REGISTERS, 0, FEWER, Mode.IN_TURN);
     }
@@ -104,6 +111,10 @@ class UndoRandomTest {
         /** The pending writes that it redoes, by place. */
         final Map<String, Entry> again = new HashMap<>();
         boolean acknowledged;
+        /** Its index among the sequenced operations. */
+        int position;
+        /** The number of operations its client had processed at its last redo. */
+        int knownAtRedo;
 
         Entry(Kind kind, int client, int known) {
             this.kind = kind;
@@ -214,7 +225,7 @@ class UndoRandomTest {
                         last = write;
                     }
                 }
-                JsonValue due = last == null ? null : last.entry.writes.get(place);
+                JsonValue due = last == null ? null : winner(last, places).writes.get(place);
                 JsonValue seen = clients.get(0).it.get(place);
                 log(place + " is " + seen + ", due " + due);
                 if (mode != Mode.ALL_UNDO) {
@@ -222,6 +233,16 @@ class UndoRandomTest {
                 }
                 putsBackNothingOlder(place, seen, places);
             }
+        }
+
+        /** Returns the last write, or a later one of its client that was redone, or one that this redo has not seen. */
+        Entry winner(OnPlace last, Map<OnPlace, Integer> writes) {
+            List<Entry> remaining = writes.keySet().stream()
+                    .filter(write -> write.place.equals(last.place) && !undone.contains(write)).map(OnPlace::entry)
+                    .sorted(Comparator.comparingInt(entry -> entry.position)).toList();
+            Entry own = remaining.stream().filter(entry -> entry.client == last.entry.client).toList().getLast();
+            Entry latest = remaining.getLast();
+            return own != last.entry && latest.position >= own.knownAtRedo ? latest : own;
         }
 
         /** An undo must not restore a value that is older than another client's write that preceded it. */
@@ -372,6 +393,7 @@ class UndoRandomTest {
                                 undone.add(write);
                             } else {
                                 undone.remove(write);
+                                entry.knownAtRedo = processed;
                             }
                         }
                     }
@@ -418,6 +440,7 @@ class UndoRandomTest {
                 if (own) {
                     Entry entry = Objects.requireNonNull(made.get(operation));
                     entry.acknowledged = true;
+                    entry.position = place;
                     line.put(place, entry);
                     log("  " + place + ": " + index + " " + operation);
                 }
