@@ -1,6 +1,6 @@
 // Two users fill in optional objects of a form, undo, go offline and reload. Each value is entered once, and must stay in its author's
 // document, control or returned values until somebody replaces it.
-// usage: [SEED=first] [RUNS=count] node --preserve-symlinks forms-random.test.mjs
+// usage: [SEED=first] [RUNS=count] [PATIENCE=milliseconds] node --preserve-symlinks forms-random.test.mjs
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

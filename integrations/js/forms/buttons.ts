@@ -38,7 +38,7 @@ export class Buttons {
         const button = event.currentTarget as HTMLButtonElement;
         event.preventDefault();
         this.#waiting.get(nameOf(button))?.();
-        form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.commit());
+        form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.finish());
         // An outdated rejection must not count as an invalid control.
         form.page.wrote(undefined);
         const controls = [...form.root.querySelectorAll<HTMLInputElement>("input, textarea, select"), ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]")];

@@ -72,7 +72,7 @@ export class ControlField extends Field {
             control.value = text;
             this.type();
             if (!this.focused) {
-                return replaces ? this.hold() : this.commit();
+                return replaces ? this.hold([]) : this.commit();
             }
         } else if (replaces || !this.#text.replace(text)) {
             this.form.page.unsaved.giveBack({ name: this.name, text });

@@ -24,6 +24,8 @@ export interface Interrupted extends Kept {
     readonly problem?: Problem | undefined;
     /** The control, if the user was in it. */
     readonly element?: HTMLElement | undefined;
+    /** The stored values that the user knew of. */
+    readonly seen?: readonly unknown[];
 }
 
 /** One field of a node or a map, and the value that the user has entered for it. Subclasses connect it to controls. */
@@ -32,6 +34,8 @@ export abstract class Field {
     #typed = false;
     /* Whether that value was refused, so that it is not written without a request. */
     #refused = false;
+    /* Whether the user has been unable to edit it since they last did. */
+    #paused = false;
     /* Whether it was chosen. */
     #chosen = false;
     /* Whether the field's object was missing at the last refresh, and this field has not created it since. */
@@ -41,8 +45,10 @@ export abstract class Field {
     #problem: Problem | undefined;
     #enabled = true;
     #stored: unknown;
+    /* The stored value that the controls have last shown. For a rejected value, those before each edit that was pending. */
+    #seen: readonly unknown[] = [];
     /* The latest edit. It has no text if it was typed into a string. */
-    #written: { readonly text: string | undefined; readonly value: unknown; readonly chosen: boolean } | undefined;
+    #written: { readonly text: string | undefined; readonly value: unknown; readonly chosen: boolean; readonly seen: readonly unknown[] } | undefined;
     /* The values of earlier edits on which the service has not decided yet. */
     #corrected: unknown[] = [];
     #visit: Visit | undefined;
@@ -127,15 +133,23 @@ export abstract class Field {
 
     /** Call it when the user has finished a value without asking for it to be written. */
     protected leave(): void {
-        // Passing through a control must not replace a value of another user that it has never shown. Lists add up.
-        if (!this.#refused || this.#problem === UNFINISHED && (!this.#competes() || Array.isArray(this.#stored))) {
+        if (!this.#refused || this.#problem === UNFINISHED) {
+            this.finish();
+        }
+    }
+
+    /** Like `commit`, for an action that is not about this field. A waiting value then replaces only one that the user has seen. */
+    finish(): void {
+        // Lists add up.
+        if (!this.#refused || !this.#competes() || Array.isArray(this.#stored)) {
             this.commit();
         }
     }
 
-    /* Whether another user has stored a value while this one was waiting. */
+    /* Whether the typed value hides a stored one that the controls have not shown. */
     #competes(): boolean {
-        return this.#own !== undefined && this.#stored !== false && String((this.#stored as string | undefined) ?? "") !== "";
+        const stored = this.#stored;
+        return stored !== false && String((stored as string | undefined) ?? "") !== "" && !this.#seen.some((each) => sameJson(each, stored));
     }
 
     protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
@@ -148,12 +162,17 @@ export abstract class Field {
 
     /** Call it when the user has changed the typed value. */
     protected type(): void {
-        [this.#chosen, this.#own] = [false, undefined];
+        [this.#chosen, this.#paused, this.#own] = [false, false, undefined];
         this.#set(true, undefined);
     }
 
-    /** Keeps the typed value without writing it, until the user has seen to it. */
-    protected hold(): void {
+    /**
+     * Keeps the typed value without writing it, until the user has seen to it.
+     *
+     * @param seen the stored values that they know of
+     */
+    protected hold(seen = this.#seen): void {
+        this.#seen = seen;
         this.#set(true, UNFINISHED, true);
     }
 
@@ -175,6 +194,7 @@ export abstract class Field {
         this.#enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
         const value = snapshot(slot?.get());
         const changed = !sameJson(value, this.#stored);
+        this.#paused = this.#typed && (this.#paused || !this.#enabled || !wasEnabled);
         if (slot) {
             this.#keepApart(slot, changed, value);
         }
@@ -191,11 +211,15 @@ export abstract class Field {
             this.#problem = UNFINISHED;
         }
         if (slot && !this.#typed) {
+            this.#seen = [value];
             this.showStored(slot, changed);
         }
         const unblocked = this.#enabled && !wasEnabled;
         if (unblocked && (!this.#refused || this.#problem === BLOCKED)) {
             [this.#problem, this.#refused] = [undefined, false];
+        }
+        if (this.#paused && this.ready && this.#competes() && !this.#isStored()) {
+            [this.#problem, this.#refused] = [UNFINISHED, true];
         }
         this.#show();
         if (unblocked && this.#typed && !this.#refused) {
@@ -206,7 +230,7 @@ export abstract class Field {
     /* Keeps a value that is not written apart from what another user stores in its field or object, who may undo that again. */
     #keepApart(slot: Slot, changed: boolean, value: unknown): void {
         const missing = slot.missing === true;
-        const held = this.#refused || this.#typed && !this.#enabled;
+        const held = this.#refused || this.#paused;
         if (!missing && (this.#missing || changed && held && this.#own === undefined)) {
             this.#own = held ? this.text : undefined;
         } else if (missing && this.#own !== undefined) {
@@ -318,7 +342,8 @@ export abstract class Field {
         if (this.#written && this.string === undefined) {
             this.#corrected.push(this.#written.value);
         }
-        this.#written = { text, value: snapshot(this.slot()?.get()), chosen: this.#chosen };
+        const seen = [...new Set([...this.#written?.seen ?? [], ...this.#seen])];
+        this.#written = { text, value: snapshot(this.slot()?.get()), chosen: this.#chosen, seen };
         this.scope.page.wrote(this);
     }
 
@@ -368,7 +393,7 @@ export abstract class Field {
         this.refresh();
         const text = takenBack && !this.#typed && (!this.#written?.chosen || this.slot()?.missing) ? this.#written?.text : undefined;
         if (text !== undefined) {
-            this.text = text;
+            [this.text, this.#seen] = [text, this.#written!.seen];
         }
         if (takenBack) {
             this.settle();
@@ -388,7 +413,9 @@ export abstract class Field {
         const { source } = this.scope;
         const text = this.#own ?? this.text;
         // In the next control, nothing would tell that the value hides that of another user.
-        return source.removed() || this.#competes() ? { name: this.name, text } : { name: this.name, text, key: this.key(), context: this.context() };
+        const competes = this.#competes();
+        return source.removed() || competes && this.#own !== undefined ? { name: this.name, text }
+            : { name: this.name, text, key: this.key(), context: competes ? undefined : this.context() };
     }
 
     /** Returns a text that differs if the value has changed, or if the key now belongs to another row. */
@@ -397,11 +424,11 @@ export abstract class Field {
     }
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
-    resume({ text, problem, element }: Interrupted): boolean {
+    resume({ text, problem, element, seen = this.#seen }: Interrupted): boolean {
         if (this.#typed || this.string !== undefined) {
             return false;
         }
-        this.text = text;
+        [this.text, this.#seen] = [text, seen];
         this.#set(true, problem, problem !== undefined);
         if (problem && this.#isStored()) {
             this.discard();
@@ -419,7 +446,7 @@ export abstract class Field {
             const element = this.focused || !this.#enabled || isActive(this.element) ? this.element : undefined;
             const problem = this.#refused && this.#problem !== BLOCKED ? this.#problem : undefined;
             const valid = slot && parsed && "value" in parsed && !problem && this.#enabled;
-            scope.page.unsaved.interrupt({ ...this.kept(), problem, element },
+            scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen: this.#seen },
                 () => valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value)));
         }
         this.#visit?.end();

@@ -180,7 +180,7 @@ export class Form extends Scope {
     }
 
     #submit(event: SubmitEvent): void {
-        this.typed().forEach((field) => field.commit());
+        this.typed().forEach((field) => field.finish());
         // The Enter key would load the page again.
         const { root } = this;
         if (event.target === root && !root.hasAttribute("action") && !root.hasAttribute("method") && !event.submitter?.matches("[formaction], [formmethod]")) {

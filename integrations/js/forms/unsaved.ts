@@ -44,7 +44,7 @@ export class Unsaved {
         const merge = Reflect.get(container, method) as () => Promise<number>;
         Object.defineProperty(container, method, { configurable: true, writable: true, value: () => {
             const lost = this.#endInterruptions();
-            [...this.#typed].forEach((field) => field.commit());
+            [...this.#typed].forEach((field) => field.finish());
             const name = container.disposed ? undefined : [...lost, ...this.#typed][0]?.name;
             return name === undefined ? merge.call(container)
                 : Promise.reject(Object.assign(new Error(`the draft was not merged, because the value that the user has typed for "${name}" cannot be written`), { code: "state" }));

@@ -169,9 +169,75 @@ class WaitingValuesIT extends OrderForms {
         ada.waitForFunction("order.title === 'New'");
 
         control(ada, "title").press("Tab");
-        enter(control(ada, "budget"), "5");
+        ada.evaluate("""
+                () => document.forms[0].insertAdjacentHTML("beforeend",
+                    `<button type="button" data-set="urgent" value="true">Hurry</button>`)""");
+        ada.getByText("Hurry").click();
+        ada.evaluate("document.forms[0].dispatchEvent(new SubmitEvent('submit'))");
 
-        awaitStored(order -> order.title() + " " + order.budget().orElse(null), "New 5");
+        awaitTitleAfterAnotherEdit(ada, "New");
+        awaitStored(Order::urgent, false);
         assertThat(control(ada, "title")).hasValue("Old");
+        control(ada, "title").press("Enter");
+        awaitStored(Order::title, "Old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react"})
+    void aRejectedValueIsReturnedAfterAReloadIfItHidesThatOfAnotherUser(String binding) throws IOException {
+        Page ada = open(binding, "Ada", Scopes.ALL);
+        Page bob = open(binding, "Bob", Scopes.ALL);
+        ada.evaluate("container.disconnect()");
+        enter(control(ada, "title"), "Order #7");
+        enter(control(bob, "title"), "Spares");
+        awaitStored(Order::title, "Spares");
+        ada.evaluate("container.connect()");
+        assertThat(ada.getByText("No number signs")).isVisible();
+
+        ada.onDialog(Dialog::accept);
+        ada.reload();
+
+        assertThat(ada.locator(".thalweg-returned q")).hasText("Order #7");
+        assertThat(control(ada, "title")).hasValue("Spares");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react"})
+    void aValueThatALockHasInterruptedKeepsALaterOneOfAnotherUser(String binding) throws IOException {
+        Page ada = open(binding, "Ada", Scopes.ALL);
+        Page bob = open(binding, "Bob", Scopes.ALL);
+        type(control(ada, "title"), "Old");
+        service.client("backend").lock(id).join();
+        List.of(ada, bob).forEach(page -> assertThat(control(page, "title")).isDisabled());
+        service.client("backend").unlock(id).join();
+        assertThat(control(ada, "title")).isFocused();
+        enter(control(bob, "title"), "New");
+        assertThat(ada.getByText("not saved yet")).isVisible();
+
+        ada.keyboard().press("Tab");
+
+        awaitTitleAfterAnotherEdit(ada, "New");
+        assertThat(control(ada, "title")).hasValue("Old");
+    }
+
+    @Test
+    void passingTextThatWasTypedBeforeTheBindingKeepsTheStoredValue() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate(
+                "unbind(), document.forms[0].elements.title.replaceWith(Object.assign(document.createElement('input'), { name: 'title' }))");
+        type(control(ada, "title"), "Early");
+        ada.keyboard().press("Tab");
+        ada.evaluate("bind(container)");
+        assertThat(ada.getByText("not saved yet")).isVisible();
+
+        control(ada, "title").press("Tab");
+
+        awaitTitleAfterAnotherEdit(ada, "Tools");
+    }
+
+    /* The service has the earlier edits of a page when it has this one. */
+    private void awaitTitleAfterAnotherEdit(Page page, String title) {
+        enter(control(page, "budget"), "5");
+        awaitStored(order -> order.title() + " " + order.budget().orElse(null), title + " 5");
     }
 }
