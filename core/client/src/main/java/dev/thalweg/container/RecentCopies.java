@@ -142,7 +142,24 @@ final class RecentCopies {
         }
         String path = missesSummarized(operation, reference) ? operation.path() : null;
         Channel channel = path == null ? null : container.stores.resolve(path);
-        return channel != null && ChannelDriver.positional(channel.object()) != null;
+        return channel != null && ChannelDriver.positional(channel.object()) != null
+                || movesBesideCopy(operation, reference);
+    }
+
+    /* A move out of a removed node brings its subject back, and another client may have done that with a copy. */
+    private boolean movesBesideCopy(Operation operation, int reference) {
+        JsonObject edit = operation.edit();
+        JsonValue changes = edit == null ? null : edit.get("changeset");
+        if (!has(changes, "refreshers") || !has(changes, "moveOut")) {
+            return false;
+        }
+        for (Edit other : edits) {
+            if (other.sequenceNumber > reference && other.bringsBack && other.path.equals(operation.path())
+                    && !other.clientId.equals(operation.clientId())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable Edit lastRemoval(@Nullable String path, int reference) {
