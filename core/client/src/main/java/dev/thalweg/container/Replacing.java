@@ -102,7 +102,8 @@ final class Replacing implements PendingOp.Owner {
 
                     @Override
                     public void failed(Failure failure) {
-                        if (failure.retryable() && !previous.disposed()) {
+                        // A newer summary has overtaken the last attempt, perhaps after others that found no network.
+                        if ((failure.retryable() || failure.code() == Connection.GONE) && !previous.disposed()) {
                             later(Math.max(failure.retryAfterMillis(), previous.services.options()
                                     .maximumBackoffMillis()));
                         } else {
