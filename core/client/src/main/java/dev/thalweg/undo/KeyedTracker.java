@@ -114,13 +114,13 @@ abstract class KeyedTracker<O> extends Tracker<O> {
          */
         private Write insertClear(WriteHistory history, Write below) {
             Step step = Objects.requireNonNull(this.step);
-            if (step.undone && step.forgotten) {
+            if (step.undone && step.released) {
                 changes.add(new HistoryChange(history, null, null, history.top));
                 return below;
             }
-            Write write = new Write(null, below, step);
+            Write write = new Write(null, step.undone ? below : history.top, step);
             write.operation = operation;
-            Part added = step.forgotten ? null : add(step, history, write);
+            Part added = step.released ? null : add(step, history, write);
             changes.add(new HistoryChange(history, write, added, history.top));
             if (!step.undone) {
                 history.top = write;

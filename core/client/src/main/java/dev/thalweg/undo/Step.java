@@ -15,6 +15,8 @@ final class Step {
     boolean undone;
     /** Whether the step has been removed from the undo and redo stacks. */
     boolean forgotten;
+    /** Whether that is final. Until then, the rollback of a transaction can bring it back. */
+    boolean released;
 
     /**
      * Creates an empty step.
@@ -38,6 +40,7 @@ final class Step {
     /** Marks the step as removed from the undo and redo stacks and releases its parts. */
     void forget() {
         forgotten = true;
+        released = true;
         parts.forEach(Part::forget);
         parts.clear();
     }

@@ -77,6 +77,11 @@ class UndoRandomTest {
     }
 
     @Test
+    void redoesAPendingClearAfterAFailedTransactionHasWrittenANewKey() {
+        run(TrackedValues.DIRECTORY, 49_199, 49_200, Mode.ONE_UNDOES);
+    }
+
+    @Test
     void undoesSequentialOrMapWrites() {
         run(TrackedValues.REGISTERS, 0, FEWER, Mode.IN_TURN);
     }
