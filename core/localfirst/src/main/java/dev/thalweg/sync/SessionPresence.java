@@ -163,8 +163,17 @@ final class SessionPresence {
      * @return the changes, without entries that were only repeated
      */
     List<EphemeralChange> merge(EphemeralState state) throws ProtocolException {
-        List<EphemeralChange> changes = new ArrayList<>(store.merge(state).changes());
-        changes.removeIf(SessionPresence::isRepeated);
+        List<EphemeralChange> changes = new ArrayList<>();
+        for (EphemeralChange change : store.merge(state).changes()) {
+            EphemeralEntry before = change.before();
+            JsonValue own = before != null && before.peer().equals(store.peer()) ? before.value() : null;
+            if (own != null && change.after() == null && state.left().containsKey(store.peer())) {
+                // The tombstone of an earlier connection has arrived before the entry was repeated.
+                set(change.namespace(), change.key(), own);
+            } else if (!isRepeated(change)) {
+                changes.add(change);
+            }
+        }
         return changes;
     }
 

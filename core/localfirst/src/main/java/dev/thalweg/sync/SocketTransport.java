@@ -180,9 +180,10 @@ final class SocketTransport implements SyncTransport {
         SyncFrame frame = codec.read(bytes, Integer.MAX_VALUE);
         switch (frame.type()) {
             case Frames.EVENTS -> receiver.events(frame.runs());
-            case Frames.PULL -> take(Frames.PULL).pulled
-                    .succeeded(
-                            JsonCasts.object(frame.head(), "a response").with("events", EventRun.toJson(frame.runs())));
+            case Frames.PULL -> {
+                JsonObject head = JsonCasts.object(frame.head(), "a response");
+                take(Frames.PULL).pulled.succeeded(head.with("events", EventRun.toJson(frame.runs())));
+            }
             case Frames.STORED -> stored(frame);
             case Frames.FAILED -> failed(Frames.failure(frame), receiver);
             case Frames.RESET -> {
@@ -202,11 +203,13 @@ final class SocketTransport implements SyncTransport {
         }
     }
 
+    /* After an invalid response the request stays, so that `detach` reports it and it is repeated. */
     private Request take(int type) throws ProtocolException {
-        Request first = requests.poll();
+        Request first = requests.peek();
         if (first == null || first.frame.type() != type) {
             throw new ProtocolException("a response to no request");
         }
+        requests.remove();
         size -= first.size;
         heartbeats = 0;
         return first;

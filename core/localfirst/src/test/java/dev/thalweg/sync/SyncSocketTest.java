@@ -357,6 +357,16 @@ class SyncSocketTest {
         assertThat(ada.session.acknowledgedEvents()).isEqualTo(3);
     }
 
+    @Test
+    void aCursorSurvivesTheTombstoneOfItsPreviousConnection() {
+        new SyncSocketTest().play(DocumentKind.TABLES, new Random(140));
+    }
+
+    @Test
+    void aRequestIsRepeatedAfterAResponseOfAnotherType() {
+        new SyncSocketTest().play(DocumentKind.TEXT, new Random(585));
+    }
+
     private <C> Client<C> connect(SyncReplica<C> replica) {
         return new Client<>(replica.document(), replica::follow);
     }
