@@ -148,15 +148,15 @@ final class RecentCopies {
 
     /* A move out of a removed node brings its subject back, and another client may have done that with a copy. */
     private boolean movesBesideCopy(Operation operation, int reference) {
-        JsonObject edit = operation.edit();
-        JsonValue changes = edit == null ? null : edit.get("changeset");
-        if (!has(changes, "refreshers") || !has(changes, "moveOut")) {
-            return false;
-        }
-        for (Edit other : edits) {
-            if (other.sequenceNumber > reference && other.bringsBack && other.path.equals(operation.path())
+        for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
+            Edit other = older.next();
+            if (other.sequenceNumber <= reference) {
+                break;
+            } else if (other.bringsBack && other.path.equals(operation.path())
                     && !other.clientId.equals(operation.clientId())) {
-                return true;
+                JsonObject edit = operation.edit();
+                JsonValue changes = edit == null ? null : edit.get("changeset");
+                return has(changes, "refreshers") && has(changes, "moveOut");
             }
         }
         return false;
