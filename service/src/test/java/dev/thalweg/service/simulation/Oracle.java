@@ -95,6 +95,8 @@ final class Oracle {
         Handle text;
         /** The user who has moved it into a deleted place, or null. */
         User lostBy;
+        /** The same if that user has deleted it since. */
+        User givenUpBy;
 
         Item(String name, User owner) {
             this.name = name;
@@ -237,6 +239,11 @@ final class Oracle {
                 if (item.lostBy == change.tab.user && change.removes.contains(name) && !change.reverts) {
                     // The user has deleted the card before hearing where their move has taken it.
                     item.lostBy = null;
+                    item.givenUpBy = change.tab.user;
+                } else if (item.givenUpBy == change.tab.user && added) {
+                    // They want it after all, so it must arrive or be returned.
+                    item.lostBy = item.givenUpBy;
+                    item.givenUpBy = null;
                 }
                 if (item.owner == change.tab.user && !change.after.has(name)) {
                     item.droppedIn.add(change.tab);
