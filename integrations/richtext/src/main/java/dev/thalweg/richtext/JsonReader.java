@@ -124,7 +124,8 @@ final class JsonReader {
         boolean own = schema.showsOwn(type);
         node.marks().forEach(mark -> input.omit("attribute", type + " with the mark " + mark.type()));
         if (Kind.of(type) != null || own && !node.content().isEmpty() && !textBlockTypes.contains(type)
-                && !node.content().stream().allMatch(child -> inlineTypes.contains(child.type()))) {
+                && !node.content().stream().allMatch(child -> inlineTypes.contains(child.type()))
+                && !hasMarkedEmbeds(node)) {
             container(node, kind(node, parent));
         } else if (Schema.ATOMS.contains(type)) {
             input.add(schema.marker(Schema.BLOCK, type, attributes(node)), List.of());
@@ -138,6 +139,13 @@ final class JsonReader {
             input.omit("element", type);
             children(node, null);
         }
+    }
+
+    /* Blocks are stored without marks, so a marked image or formula is inline unless a block is beside it. */
+    private boolean hasMarkedEmbeds(Node node) {
+        return node.content().stream().anyMatch(child -> !child.marks().isEmpty())
+                && node.content().stream().allMatch(child -> child.content().isEmpty()
+                        && (Schema.EMBEDS.contains(child.type()) || schema.showsOwn(child.type())));
     }
 
     /* The rules for lists, tables and details apply only to those with the standard structure. */

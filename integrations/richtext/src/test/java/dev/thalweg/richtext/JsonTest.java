@@ -106,6 +106,16 @@ class JsonTest {
     }
 
     @Test
+    void anOwnBlockWithOnlyALinkedImageKeepsTheLink() {
+        String image = "{'type':'image','attrs':{'src':'/i.png'},'marks':[{'type':'link','attrs':{'href':'/oak'}}]}";
+        assertThat(JSON.set(text, doc("{'type':'caption','content':[" + image + "]}"))).isEmpty();
+        assertThat(JSON.export(text)).contains("/oak");
+        assertThat(JSON.set(text,
+                doc("{'type':'figure','content':[" + image + ",{'type':'caption','content':[{'type':'hardBreak'}]}]}")))
+                .containsExactly(new Omission("attribute", "image with the mark link"));
+    }
+
+    @Test
     void aBlockInsideATextIsReportedAndItsTextStays() {
         assertThat(JSON.set(text,
                 doc("{'type':'heading','content':[{'type':'paragraph','content':[{'type':'text','text':'a'}]}]}")))
