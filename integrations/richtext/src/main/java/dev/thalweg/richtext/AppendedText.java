@@ -109,7 +109,8 @@ final class AppendedText {
         List<TextEdit> separation = BlockBoundary.separation(text, boundary, editing);
         separation.forEach(edits::add);
         int length = text.length() + newline.length()
-                + (int) separation.stream().filter(TextEdit.Insert.class::isInstance).count();
+                + (int) separation.stream().filter(TextEdit.Insert.class::isInstance).count()
+                - (int) separation.stream().filter(TextEdit.Delete.class::isInstance).count();
         stretches = Ownership.at(boundary + newline.length(), length);
         text.apply(edits.build(), this);
     }

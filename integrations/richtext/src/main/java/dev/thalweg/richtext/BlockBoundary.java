@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.Delta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +41,7 @@ final class BlockBoundary {
         return end > 0 && !characterAt(text, end - 1).text().equals("\n");
     }
 
-    /** Returns the edit, at a boundary, after which the next block stays outside of the containers of any block before it. */
+    /** Returns the edits at a boundary after which the next block stays outside of the containers of any block before it. */
     static List<TextEdit> separation(CollaborativeText text, int boundary, Editing editing) {
         if (boundary == text.length()) {
             return List.of();
@@ -50,9 +51,10 @@ final class BlockBoundary {
         if (!new Run(next.text(), shown).startsBlock()) {
             return List.of(editing.insert(Schema.MARKER, Block.PARAGRAPH));
         }
-        JsonObject changes = editing.format(next.attributes(),
-                Parts.changes(shown, beginningContainer(Parts.combine(shown))));
-        return changes == null ? List.of() : List.of(new TextEdit.Retain(1, changes));
+        Delta edits = new Delta();
+        new ShownText.Step(ShownText.Action.FORMAT, boundary, next.text(), next.attributes(), shown,
+                Parts.changes(shown, beginningContainer(Parts.combine(shown)))).write(editing, edits);
+        return edits.build();
     }
 
     /** Returns the attributes of a marker whose outermost container does not continue that of the previous block. */

@@ -15,11 +15,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exports, imports and revisions of random contents. */
 class RandomRevisionsTest {
+    private static final int SEED = Integer.getInteger("thalweg.fuzz.seed", 0);
     private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 20;
     private static final int BLOCKS = 5;
 
     private static void forSeeds(BiConsumer<Replicas, RandomDocuments> test) {
-        for (int seed = 0; seed < CASES; seed++) {
+        for (int seed = SEED; seed < SEED + CASES; seed++) {
             try {
                 test.accept(Replicas.of(Replicas.Kind.values()[seed % 2]),
                         new RandomDocuments(new Random(seed * 7919L)));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Random revisions of random contents, as suggestions and beside them. */
 class RandomSuggestionsTest {
+    private static final int SEED = Integer.getInteger("thalweg.fuzz.seed", 0);
     private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 20;
     private static final List<Author> AUTHORS = List.of(new Author("ada", "Ada"), new Author("bob", "Bob"));
 
@@ -86,7 +87,7 @@ class RandomSuggestionsTest {
     }
 
     private static void forSeeds(Consumer<Case> test) {
-        for (int seed = 0; seed < CASES; seed++) {
+        for (int seed = SEED; seed < SEED + CASES; seed++) {
             try {
                 test.accept(new Case(seed));
             } catch (AssertionError | RuntimeException e) {

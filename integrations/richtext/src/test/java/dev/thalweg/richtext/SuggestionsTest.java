@@ -148,6 +148,18 @@ class SuggestionsTest {
     }
 
     @Test
+    void anAppendedQuoteStaysApartFromOneThatAnotherAuthorSuggestsChanging() {
+        RichTexts.setMarkdown(text, "> oak");
+        suggest(BOB, "oak");
+        List<String> others = Suggestions.list(string).stream().map(Suggestion::id).toList();
+        MarkdownAppender appender = RichTexts.append(Suggestions.by(ADA, string), 0);
+        appender.write("> elm");
+        assertThat(appender.finish()).isEmpty();
+        assertThat(Suggestions.decline(string, others)).isEqualTo(1);
+        assertThat(acceptAll()).isEqualTo("> elm\n\n> oak\n");
+    }
+
+    @Test
     void anAppenderOnlySuggestsChangesOfWhatWasAcceptedMeanwhile() {
         RichTexts.setMarkdown(text, "oak");
         MarkdownAppender appender = RichTexts.append(Suggestions.by(ADA, string));
