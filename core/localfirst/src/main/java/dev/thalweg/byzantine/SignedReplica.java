@@ -463,13 +463,24 @@ public final class SignedReplica {
         Map<Integer, SignedHeader> places = claims.computeIfAbsent(header.author(), author -> new HashMap<>());
         SignedHeader before = places.putIfAbsent(header.first(), signed);
         if (before == null) {
-            return null;
+            return improveProof(signed);
         }
         EquivocationProof proof = EquivocationProof.of(before, signed, hashing);
         if (proof != null) {
             places.put(header.first(), proof.one());
             prove(proof);
         }
+        return proof;
+    }
+
+    /* The claim of a refused entry is forgotten, but a proof may still have its header. Returns a proof that replaces it. */
+    private @Nullable EquivocationProof improveProof(SignedHeader signed) {
+        EquivocationProof known = proofs.get(signed.header().author());
+        EquivocationProof proof = known == null ? null : EquivocationProof.of(known.one(), signed, hashing);
+        if (known == null || proof == null || known.earlier(proof, hashing).equals(known)) {
+            return null;
+        }
+        prove(proof);
         return proof;
     }
 

@@ -8,6 +8,11 @@ class BadPeersTest {
     private static final int CASES = Integer.getInteger("thalweg.cases", 1000);
 
     @Test
+    void replicasKeepTheSameProofAfterOneOfItsEntriesWasRefused() {
+        new BadPeers(77_014).run();
+    }
+
+    @Test
     void honestReplicasConverge() {
         int accused = 0;
         for (long seed = 0; seed < CASES; seed++) {
