@@ -55,12 +55,13 @@ final class LogOffsets {
      *
      * @param run has the position after the part as its agent, and the number of items before the part
      * @param names the names of the items
+     * @param own the positions of the reader's own log by number of items, because the other log may begin with it
      */
-    void read(EventRun run, List<String> names) {
+    void read(EventRun run, List<String> names, List<String> own) {
         int before = run.first().sequence();
         List<String> from = new ArrayList<>();
-        if (before == 0) {
-            from.add(START);
+        if (before < own.size()) {
+            from.add(own.get(before));
         }
         offsets.forEach((offset, count) -> {
             if (count == before) {

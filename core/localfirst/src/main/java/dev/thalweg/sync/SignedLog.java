@@ -172,7 +172,7 @@ final class SignedLog implements PersistedDocument<List<SignedItem>> {
                         refused.add(new ProtocolException(wrong));
                     }
                 }
-                others.read(runs.get(i), SignedRuns.names(read.get(i)));
+                others.read(runs.get(i), SignedRuns.names(read.get(i)), offsets);
             }
             return add(good, refused);
         };

@@ -159,7 +159,7 @@ public final class SignedPeer implements SyncDocument<List<SignedItem>> {
                     addAll();
                 }
                 items.addAll(all.get(i));
-                read.read(runs.get(i), SignedRuns.names(all.get(i)));
+                read.read(runs.get(i), SignedRuns.names(all.get(i)), List.of(LogOffsets.START));
             }
             items.forEach(this::confirm);
             received += items.size();

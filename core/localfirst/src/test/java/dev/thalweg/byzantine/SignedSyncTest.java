@@ -256,6 +256,15 @@ class SignedSyncTest {
     }
 
     @Test
+    void aRefusedEntryAfterACommonBeginningIsTransferredOnce() {
+        SignedEntry entry = new Member(keys.signer("alice")).write("a").commit().get(0);
+        hubs.forEach(hub -> push(hub, entry).get());
+        push(hubs.get(0), forge(keys.signer("mallory"), entry.header().author()).get(0)).get();
+        assertThat(carry(hubs.get(0), hubs.get(1))).isPositive();
+        assertThat(carry(hubs.get(0), hubs.get(1))).isZero();
+    }
+
+    @Test
     void aNewReplicaPullsEverythingOnceInBatches() {
         Member alice = new Member(keys.signer("alice"));
         for (int i = 0; i < 12; i++) {
