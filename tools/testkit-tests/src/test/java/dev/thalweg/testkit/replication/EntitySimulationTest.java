@@ -12,6 +12,11 @@ class EntitySimulationTest {
     }
 
     @Test
+    void waitsForTheCommandsOfASlowDisk() {
+        EntitySimulation.run(EntitySimulation.Case.generate(41_637));
+    }
+
+    @Test
     void runsAreDeterministic() {
         assertEquals(EntitySimulation.run(EntitySimulation.Case.generate(7)),
                 EntitySimulation.run(EntitySimulation.Case.generate(7)));

@@ -164,6 +164,8 @@ public final class EntitySimulation {
         @Nullable
         DelayedJournal journal;
         boolean running;
+        /* The commands since the last start that have not completed. */
+        int commands;
 
         void start() {
             SimulatedNetwork.Node node = network.start(name);
@@ -172,6 +174,7 @@ public final class EntitySimulation {
             journal = way;
             turn(node, way);
             running = true;
+            commands = 0;
             opened = new RecordedOutcome<>();
             ReplicatedEntity.open(new Book(played.resolver), new ReplicatedEntity.Parameters("book", node,
                     () -> Collections.unmodifiableSet(names), node, node, way,
@@ -285,10 +288,12 @@ public final class EntitySimulation {
             return;
         }
         String text = "t" + written++ + ".".repeat(amount % 3);
+        member.commands++;
         member.entity().command(new Written("p" + amount % 4, text), new Outcome<>() {
             @Override
             public void succeeded(Pages pages) {
                 require(!acknowledged.containsKey(text), "a command completed twice");
+                member.commands--;
                 if (members.contains(member)) {
                     acknowledged.put(text, member);
                 }
@@ -311,7 +316,8 @@ public final class EntitySimulation {
     private String settle() {
         network.cut(Set.of());
         double deadline = network.now() + 120_000;
-        while (!agreed()) {
+        // Nodes also agree while a slow disk delays their commands.
+        while (!agreed() || members.stream().anyMatch(member -> member.commands > 0)) {
             require(network.now() < deadline, "the nodes did not converge");
             network.run(100);
         }
