@@ -12,6 +12,11 @@ class StoreSimulationTest {
     }
 
     @Test
+    void prunesARetiredReplicaWhoseMessageArrivesLate() {
+        StoreSimulation.run(DataCase.generate(74_360));
+    }
+
+    @Test
     void runsAreDeterministic() {
         assertEquals(StoreSimulation.run(DataCase.generate(7)), StoreSimulation.run(DataCase.generate(7)));
     }

@@ -459,6 +459,8 @@ public final class StoreSimulation {
         }
         prunesAll(deadline);
         allAnswer();
+        // A delayed message may have brought the increments of a retired replica.
+        prunesAll(network.now() + 120_000);
         DistributedData first = present().get(0).running();
         String digest = first.digest();
         int reported = events;
