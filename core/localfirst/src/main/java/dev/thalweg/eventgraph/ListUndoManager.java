@@ -218,6 +218,19 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
         return history.units().deletions(document.eventAt(slot)) > 1;
     }
 
+    /* A value stays behind when its element moves, so the places before it may still belong after the copy. */
+    private int positionOfCopy(int place, int step) {
+        UnitHistory units = history.units();
+        int position = copies.place(units, place, units.positionOf(place), step, MAX_SCANNED);
+        int at = position;
+        for (int left = MAX_SCANNED; left > 0 && at > 0 && isValue(elements.slotOf(units.unitAt(at - 1))); left--) {
+            int earlier = copies.place(units, place, at - 1, step, MAX_SCANNED);
+            position = earlier < at - 1 ? earlier : position;
+            at = earlier;
+        }
+        return position;
+    }
+
     private List<ListChange> execute(List<Reversal> plans, int step) {
         UnitHistory units = history.units();
         List<Reversal> back = new ArrayList<>();
@@ -238,7 +251,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
                 : units.isBefore(document.eventAt(a.place), document.eventAt(b.place)) ? -1 : 1);
         for (Reversal plan : back) {
             int place = document.eventAt(plan.place);
-            int position = copies.place(history.units(), place, history.units().positionOf(place), step, MAX_SCANNED);
+            int position = positionOfCopy(place, step);
             copies.add(place, document.graph().size());
             document.add(position,
                     new ListSlot.Place(document.eventOf(plan.element), document.slot(plan.valueSource).value(),

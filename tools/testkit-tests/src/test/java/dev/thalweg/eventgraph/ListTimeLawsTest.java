@@ -35,6 +35,11 @@ class ListTimeLawsTest {
         Cases.hold(ListTimeLawsTest::commands, (commands, seed) -> new Run(seed).play(commands));
     }
 
+    @Test
+    void aRedoneMovePassesAValueThatItsElementHasLeftBehind() throws ProtocolException {
+        new Run(59_003).play(List.of(new Command(2, Action.CLOSE, 0, 0)));
+    }
+
     private static List<Command> commands(Rng rng) {
         List<Command> commands = new ArrayList<>();
         int steps = rng.between(5, 40);
