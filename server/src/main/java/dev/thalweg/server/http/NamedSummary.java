@@ -55,9 +55,14 @@ public final class NamedSummary {
     /** Returns the summary that a message stores, or null. */
     public static @Nullable NamedSummary of(SequencedMessage message) throws ProtocolException {
         RawJson contents = message.contents();
-        return message.type() == MessageType.ACCEPT && contents != null
-                && contents.value() instanceof JsonObject object && object.get(MEMBER) instanceof JsonObject summary
-                && summary.get("handle") instanceof JsonString ? new NamedSummary(summary) : null;
+        try {
+            return message.type() == MessageType.ACCEPT && contents != null
+                    && contents.value() instanceof JsonObject object && object.get(MEMBER) instanceof JsonObject summary
+                    && summary.get("handle") instanceof JsonString ? new NamedSummary(summary) : null;
+        } catch (ProtocolException e) {
+            // Clients can send messages of this type with any contents, such as a number that is too large.
+            return null;
+        }
     }
 
     /** Returns the summary that a message in the log stores, or null. */

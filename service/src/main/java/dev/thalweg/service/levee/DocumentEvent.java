@@ -59,7 +59,7 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                 }
                 case "signal" -> signal(JsonCasts.object(reader.value(), name), serializer, topic);
                 case SUCCESS -> new DocumentEvent(name, List.of(), null, Map.of(),
-                        JsonCasts.object(reader.value(), name));
+                        JsonCasts.object(ForwardedJson.read(reader.raw()), name));
                 default -> simple(name, serializer, topic, reader.raw());
             };
         } catch (ProtocolException e) {
@@ -149,7 +149,7 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
 
     /* Levee's tests expect a list, its client the members of the rejection itself. */
     private static RawJson nack(RawJson nacks) throws ProtocolException {
-        JsonArray list = JsonCasts.array(nacks.value(), NACK);
+        JsonArray list = JsonCasts.array(ForwardedJson.read(nacks), NACK);
         JsonWriter writer = new JsonWriter().beginObject().name("clientId").string("").name("nacks").value(list);
         JsonObject first = JsonCasts.object(list.get(0), NACK);
         for (int i = 0; i < first.size(); i++) {

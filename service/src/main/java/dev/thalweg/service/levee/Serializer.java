@@ -43,7 +43,7 @@ enum Serializer {
                         packer.packString(text);
                     }
                 }
-                pack(packer, message.payload().value());
+                pack(packer, ForwardedJson.read(message.payload()));
                 return Frame.binary(packer.toByteArray());
             } catch (IOException | ProtocolException e) {
                 throw new IllegalStateException("cannot encode " + message.event(), e);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -94,7 +95,11 @@ class RandomInputTest {
             ended.set(true);
             assertThat(witness.get(60, TimeUnit.SECONDS)).as("edits of another client").isPositive();
             assertThat(service.process().isAlive()).isTrue();
+            // To a client, the restart of its document is a clear response, too.
+            assertThat(service.process().log().lines()).noneMatch(line -> line.contains("an unexpected error"));
             return all;
+        } catch (ExecutionException e) {
+            throw new AssertionError("the log of the service: " + service.process().log(), e.getCause());
         } finally {
             ended.set(true);
             threads.shutdownNow();
