@@ -163,6 +163,10 @@ class RandomInputTest {
                 : request.method();
         String target = part < 4 ? mutations.change(request.target()).replaceAll("[\\s\\p{Cntrl}]", "+")
                 : request.target();
+        if (method.equals("DELETE")) {
+            // The sockets need their document.
+            target = target.replace(Samples.DOCUMENT, "absent");
+        }
         String token = part == 4 ? mutations.change(request.token()).replaceAll("\\p{Cntrl}", "") : request.token();
         String body = part > 4 || part == 0 ? mutations.change(request.body()) : request.body();
         return new Request(method, target.startsWith("/") ? target : "/" + target, token, body);
