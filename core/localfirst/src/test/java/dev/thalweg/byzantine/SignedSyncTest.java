@@ -20,7 +20,6 @@ import dev.thalweg.sync.SyncBridge;
 import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncLimits;
-import dev.thalweg.sync.SyncState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,12 +132,6 @@ class SignedSyncTest {
         return carried.get();
     }
 
-    private static int size(SyncHub hub) {
-        RecordedOutcome<SyncState> state = new RecordedOutcome<>();
-        hub.state(state);
-        return state.get().frontier().stream().mapToInt(last -> last.sequence() + 1).sum();
-    }
-
     /* Pushes entries of another replica with the same key; some are changed on the way. */
     private void lie(Signer mallory) {
         Member life = new Member(mallory);
@@ -207,8 +200,7 @@ class SignedSyncTest {
         }
         // What a hub received from the other one comes back once and is a duplicate there.
         carry(hubs.get(0), hubs.get(1));
-        // A hub that has refused everything has no document in which it could record what it has read.
-        assertEquals(size(hubs.get(1)) == 0 ? size(hubs.get(0)) : 0, carry(hubs.get(0), hubs.get(1)));
+        assertEquals(0, carry(hubs.get(0), hubs.get(1)));
         hubs.set(0, open(0));
         members.add(new Member(keys.signer("last")));
         members.get(4).sync(0);
