@@ -9,6 +9,11 @@ import { UNFINISHED } from "./problems.js";
 
 export const isDraft = (container: Container): boolean => "merge" in container;
 
+function on(target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown): Unsubscribe {
+    target?.addEventListener(type, listener);
+    return () => target?.removeEventListener(type, listener);
+}
+
 /* Those whose container has bindings. */
 const active = new Set<Unsaved>();
 /*
@@ -28,6 +33,7 @@ export class Unsaved {
     readonly #device: KeptValues | undefined;
     #loaded = false;
     #hidden = false;
+    #endWarnings: Unsubscribe | undefined;
 
     /** @param fields the bound ones */
     constructor(private readonly container: Container, private readonly fields: ReadonlySet<Field>) {
@@ -54,26 +60,15 @@ export class Unsaved {
     /** Watches the page until the returned function is called. */
     watch(): Unsubscribe {
         const page = globalThis.document as Document | undefined;
-        const on = (target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown) => {
-            target?.addEventListener(type, listener);
-            return () => target?.removeEventListener(type, listener);
-        };
         const setHidden = (hidden: boolean) => {
             this.#hidden = hidden;
             this.#keep();
         };
-        let submit: Event | undefined;
         active.add(this);
+        this.#endWarnings ??= this.#warnBeforeLeaving(page?.defaultView);
         this.#hidden = page?.visibilityState === "hidden";
         this.#load();
         return all(
-            on(page?.defaultView, "submit", (event) => (submit = event)),
-            on(page?.defaultView, "beforeunload", (event) => {
-                if (this.#atRisk(submit?.defaultPrevented === false)) {
-                    event.preventDefault();
-                }
-                submit = undefined;
-            }),
             on(page?.defaultView, "pagehide", () => {
                 this.#endInterruptions();
                 [...this.#typed].forEach((field) => field.ready && field.commit());
@@ -85,9 +80,32 @@ export class Unsaved {
             this.container.on("connected", () => this.#load()),
             () => {
                 active.delete(this);
-                queueMicrotask(() => this.#handOver());
+                queueMicrotask(() => (this.#handOver(), this.#release()));
             },
         );
+    }
+
+    #warnBeforeLeaving(view: Window | null | undefined): Unsubscribe {
+        let submit: Event | undefined;
+        return all(
+            on(view, "submit", (event) => (submit = event)),
+            on(view, "beforeunload", (event) => {
+                if (this.#atRisk(submit?.defaultPrevented === false)) {
+                    event.preventDefault();
+                }
+                submit = undefined;
+            }),
+            ...(["saved", "closed"] as const).map((event) => this.container.on(event, () => this.#release())),
+        );
+    }
+
+    /* The edits of a form can be pending for longer than it is bound, for example while the page shows a draft or another view. */
+    #release(): void {
+        const { container } = this;
+        if (!active.has(this) && (container.disposed || container.connectionState === "closed" || !this.#atRisk(false))) {
+            this.#endWarnings?.();
+            this.#endWarnings = undefined;
+        }
     }
 
     /* Without a store, nothing tells whether an edit of a page that ends will arrive. A submitted form has only just made its last. */
