@@ -194,6 +194,12 @@ final class FormUser implements AutoCloseable {
         }
     }
 
+    /** Leaves the page offline. It would otherwise send its typed value as it ends, during the next seed. */
+    void abandon() throws IOException {
+        setOnline(false);
+        page.navigate("about:blank");
+    }
+
     /** Returns the typed values that the document has never had, and that the page does not show as not saved. */
     List<Value> lost() {
         return owed.values().stream().filter(typed -> !accepted.contains(typed.stored()))

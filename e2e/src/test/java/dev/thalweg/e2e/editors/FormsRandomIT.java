@@ -145,6 +145,8 @@ class FormsRandomIT {
                     failures.add("seed " + seed + ": " + e.getMessage() + "\n" + String.join("\n", steps) + "\n"
                             + ada.view + "\n" + bob.view);
                     System.out.println(failures.getLast());
+                    ada.abandon();
+                    bob.abandon();
                 }
             }
         }
