@@ -39,4 +39,6 @@ const status = statusStore(container);
 const show = () => (document.getElementById("status").textContent = status.get().unsaved ? "saving" : status.get().connectionState);
 status.subscribe(show);
 show();
-Object.assign(window, { bind, bindForm, bindInput, container, openDraft: () => client.draft(id, schema) });
+const openDraft = () => client.draft(id, schema);
+const openStored = () => client.openExisting(id, schema, { store: "orders" });
+Object.assign(window, { bind, bindForm, bindInput, container, openDraft, openStored, statusStore });

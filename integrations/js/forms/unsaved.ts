@@ -33,6 +33,8 @@ export class Unsaved {
     readonly #device: KeptValues | undefined;
     #loaded = false;
     #hidden = false;
+    /* Whether the store has the returned values. The storage of a tab ends with it. */
+    #returnedStored = false;
     #endWarnings: Unsubscribe | undefined;
 
     /** @param fields the bound ones */
@@ -99,7 +101,7 @@ export class Unsaved {
         );
     }
 
-    /* The edits of a form can be pending for longer than it is bound, for example while the page shows a draft or another view. */
+    /* The work in a form can be unsaved for longer than that is bound, for example while the page shows a draft or another view. */
     #release(): void {
         const { container } = this;
         if (!active.has(this) && (container.disposed || container.connectionState === "closed" || !this.#atRisk(false))) {
@@ -111,10 +113,11 @@ export class Unsaved {
     /* Without a store, nothing tells whether an edit of a page that ends will arrive. A submitted form has only just made its last. */
     #atRisk(submitted: boolean): boolean {
         const { container } = this;
+        const returned = this.#returned.size > 0 && !this.#returnedStored;
         if (isDraft(container)) {
-            return !container.disposed && (container.dirty || this.#typed.size > 0);
+            return !container.disposed && (container.dirty || this.#typed.size > 0 || returned);
         }
-        return this.#waiting.size > 0 || (hasStore(container) ? [...this.#typed].some((field) => !field.ready)
+        return returned || this.#waiting.size > 0 || (hasStore(container) ? [...this.#typed].some((field) => !field.ready)
             : this.#typed.size > 0 || container.dirty && !(submitted && container.connectionState === "connected"));
     }
 
@@ -126,7 +129,7 @@ export class Unsaved {
 
     #keep(): void {
         const typed = this.#hidden ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting] : [];
-        this.#device?.write([...typed, ...this.#returned.keys()]);
+        this.#returnedStored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
     #publish(): void {
@@ -236,6 +239,7 @@ export class Unsaved {
     #dismiss(value: Kept): void {
         if (this.#returned.delete(value)) {
             this.#returnedChanged();
+            this.#release();
         }
     }
 

@@ -1,20 +1,16 @@
 package dev.thalweg.e2e.editors;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
 import dev.thalweg.protocol.Scopes;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that a form cannot write yet, while another user edits their field or their optional object. */
@@ -112,34 +108,6 @@ class WaitingValuesIT extends OrderForms {
         reloadWithDelivery(ada);
         assertThat(control(ada, "delivery.note")).hasValue("Gate 2");
         assertThat(ada.getByText("Gate 5")).hasCount(note.equals("Gate 5") ? 1 : 0);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            container.disconnect()           | bind(await openDraft()) |                                              | true
-            container.disconnect()           | unbind()                |                                              | true
-            container.disconnect()           | unbind()                | container.connect(); await container.synced() | false
-            container.disconnect()           | unbind()                | await container.close()                      | false
-            bind(draft = await openDraft())  | unbind()                |                                              | true
-            bind(draft = await openDraft())  | bind(container)         | await draft.merge()                          | false
-            bind(draft = await openDraft())  | bind(container)         | await draft.close()                          | false
-            """)
-    void leavingAsksWhileAnUnboundFormHasPendingEdits(String before, String unbind, String after, boolean asks)
-            throws IOException {
-        Page ada = open("plain", "Ada", Scopes.ALL);
-        List<String> dialogs = new CopyOnWriteArrayList<>();
-        ada.onDialog(dialog -> {
-            dialogs.add(dialog.type());
-            dialog.accept();
-        });
-        ada.evaluate("async () => { " + before + " }");
-        enter(control(ada, "title"), "Spades");
-        ada.evaluate("async () => { " + unbind + " }");
-        ada.evaluate("async () => { " + Objects.toString(after, "") + " }");
-
-        ada.reload();
-
-        assertEquals(asks ? List.of("beforeunload") : List.of(), dialogs);
     }
 
     private static void reloadWithDelivery(Page page) {

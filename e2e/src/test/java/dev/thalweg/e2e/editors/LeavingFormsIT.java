@@ -1,0 +1,71 @@
+package dev.thalweg.e2e.editors;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Page;
+import dev.thalweg.protocol.Scopes;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whether the browser asks before leaving a page whose form is no longer bound. */
+@Tag("interop")
+class LeavingFormsIT extends OrderForms {
+    private static final String STEPS = """
+            async (names) => {
+                const steps = {
+                    disconnect: () => container.disconnect(),
+                    connect: () => (container.connect(), container.synced()),
+                    draft: async () => bind(window.edited = await openDraft()),
+                    store: async () => bind(window.edited = await openStored()),
+                    fill: () => (Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError"); }),
+                    unbind: () => unbind(),
+                    back: () => bind(container),
+                    merge: () => edited.merge(),
+                    close: () => edited.close(),
+                    dismiss: () => statusStore(edited).get().returnedValues[0].dismiss(),
+                };
+                window.edited ??= container;
+                for (const name of names.split(" ")) {
+                    await steps[name]();
+                }
+            }""";
+
+    /** The budget {@code 12x} cannot be written. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            disconnect, 12,  draft,          true
+            disconnect, 12,  unbind,         true
+            disconnect, 12,  unbind connect, false
+            disconnect, 12,  unbind close,   false
+            draft,      12,  unbind,         true
+            draft,      12,  back merge,     false
+            draft,      12,  back close,     false
+            connect,    12x, unbind,         true
+            connect,    12x, unbind dismiss, false
+            draft,      12x, unbind,         true
+            draft,      12x, back close,     false
+            store,      12x, unbind,         false
+            store,      12x, fill unbind,    true
+            """)
+    void itAsksWhileWorkWouldBeLost(String before, String budget, String after, boolean asks) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        List<String> dialogs = new CopyOnWriteArrayList<>();
+        ada.onDialog(dialog -> {
+            dialogs.add(dialog.type());
+            dialog.accept();
+        });
+        ada.evaluate(STEPS, before);
+        enter(control(ada, "budget"), budget);
+        assertThat(control(ada, "budget")).hasValue(budget);
+        ada.evaluate(STEPS, after);
+
+        ada.reload();
+
+        assertEquals(asks ? List.of("beforeunload") : List.of(), dialogs);
+    }
+}
