@@ -1,15 +1,17 @@
 package dev.thalweg.service.random;
 
-import dev.thalweg.driver.InsecureTokens;
 import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.sync.HubMessages;
 import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.Relay;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +48,9 @@ final class Samples {
     private final String token;
 
     Samples() throws Exception {
-        token = new InsecureTokens(KEY, (JsonObject) JsonValue.parse("{\"id\":\"ada\",\"name\":\"Ada\"}"))
-                .sign(TENANT, DOCUMENT, System.currentTimeMillis());
+        // A deep run can take longer than the hour for which tokens are valid by default.
+        token = new TokenIssuer(TENANT, KEY).withLifetime(Duration.ofDays(1)).sign(DOCUMENT,
+                (JsonObject) JsonValue.parse("{\"id\":\"ada\",\"name\":\"Ada\"}"), Scopes.ALL);
     }
 
     /** Returns the request that creates the document of all others. */
