@@ -47,4 +47,45 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Mutation testing of trees, whose tests need a container; see tools/testkit/README.md. -->
+      <id>deep</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <crossModule>true</crossModule>
+              <targetClasses>
+                <param>dev.thalweg.dds.tree.*</param>
+              </targetClasses>
+              <!-- Each surviving mutant runs all tests that reach it, so the long ones are left out. -->
+              <targetTests>
+                <param>dev.thalweg.container.*Tree*Test</param>
+                <param>dev.thalweg.container.OverwrittenUndoTest</param>
+                <param>dev.thalweg.container.RejectedRemovalTest</param>
+                <param>dev.thalweg.container.RejectionTest</param>
+                <param>dev.thalweg.container.ReturnedWorkTest</param>
+                <param>dev.thalweg.rules.ChangesTest</param>
+              </targetTests>
+              <jvmArgs>
+                <jvmArg>-Dthalweg.tree.seeds=2</jvmArg>
+              </jvmArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -64,6 +64,10 @@
               <targetClasses>
                 <param>dev.thalweg.dds.*</param>
               </targetClasses>
+              <!-- core/client has their tests. -->
+              <excludedClasses>
+                <param>dev.thalweg.dds.tree.*</param>
+              </excludedClasses>
               <targetTests>
                 <param>dev.thalweg.dds.*</param>
               </targetTests>
