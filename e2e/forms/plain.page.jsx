@@ -40,5 +40,5 @@ const show = () => (document.getElementById("status").textContent = status.get()
 status.subscribe(show);
 show();
 const openDraft = () => client.draft(id, schema);
-const openStored = () => client.openExisting(id, schema, { store: "orders" });
-Object.assign(window, { bind, bindForm, bindInput, container, openDraft, openStored, statusStore });
+const openAgain = (options) => client.openExisting(id, schema, options);
+Object.assign(window, { bind, bindForm, bindInput, container, openAgain, openDraft, statusStore });

@@ -64,6 +64,11 @@ export class KeptValues {
         }) ?? false);
     }
 
+    /** Whether the record is on the device. Another container may have taken it. */
+    exists(): boolean {
+        return this.#use((storage, prefix) => storage.getItem(prefix + this.#id) !== null) ?? false;
+    }
+
     /** Removes the records of other pages, and returns their values; undefined while the user is not known. */
     take(): Kept[] | undefined {
         return this.#use((storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix) && key !== prefix + this.#id).flatMap((key) => {

@@ -53,7 +53,9 @@ export class Unsaved {
         Object.defineProperty(container, method, { configurable: true, writable: true, value: () => {
             const lost = this.#endInterruptions();
             [...this.#typed].forEach((field) => field.finish());
-            const name = container.disposed ? undefined : [...lost, ...this.#typed][0]?.name;
+            // These still have a field, for example in an earlier step of a dialog.
+            const unbound = [...this.#returned.keys()].filter(({ key }) => key !== undefined);
+            const name = container.disposed ? undefined : [...lost, ...this.#typed, ...unbound][0]?.name;
             return name === undefined ? merge.call(container)
                 : Promise.reject(Object.assign(new Error(`the draft was not merged, because the value that the user has typed for "${name}" cannot be written`), { code: "state" }));
         } });
@@ -103,8 +105,7 @@ export class Unsaved {
 
     /* The work in a form can be unsaved for longer than that is bound, for example while the page shows a draft or another view. */
     #release(): void {
-        const { container } = this;
-        if (!active.has(this) && (container.disposed || container.connectionState === "closed" || !this.#atRisk(false))) {
+        if (!active.has(this) && !this.#atRisk(false)) {
             this.#endWarnings?.();
             this.#endWarnings = undefined;
         }
@@ -114,6 +115,10 @@ export class Unsaved {
     #atRisk(submitted: boolean): boolean {
         const { container } = this;
         const returned = this.#returned.size > 0 && !this.#returnedStored;
+        if (!active.has(this) && (container.disposed || container.connectionState === "closed")) {
+            // Hooks close a document soon after its view has ended. Its values return when this tab opens it again.
+            return returned && this.#device?.exists() === true;
+        }
         if (isDraft(container)) {
             return !container.disposed && (container.dirty || this.#typed.size > 0 || returned);
         }

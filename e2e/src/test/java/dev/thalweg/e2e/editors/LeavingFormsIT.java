@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whether the browser asks before leaving a page whose form is no longer bound. */
+/** Work in a form that is no longer bound, when the user leaves the page or merges a draft. */
 @Tag("interop")
 class LeavingFormsIT extends OrderForms {
     private static final String STEPS = """
@@ -21,7 +22,11 @@ class LeavingFormsIT extends OrderForms {
                     disconnect: () => container.disconnect(),
                     connect: () => (container.connect(), container.synced()),
                     draft: async () => bind(window.edited = await openDraft()),
-                    store: async () => bind(window.edited = await openStored()),
+                    store: async () => bind(window.edited = await openAgain({ store: "orders" })),
+                    reopen: async () => {
+                        bind(window.edited = await openAgain());
+                        while (!document.forms[0].budget.value) await new Promise(requestAnimationFrame);
+                    },
                     fill: () => (Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError"); }),
                     unbind: () => unbind(),
                     back: () => bind(container),
@@ -47,6 +52,8 @@ class LeavingFormsIT extends OrderForms {
             draft,      12,  back close,     false
             connect,    12x, unbind,         true
             connect,    12x, unbind dismiss, false
+            connect,    12x, unbind close,   true
+            connect,    12x, unbind close reopen unbind dismiss, false
             draft,      12x, unbind,         true
             draft,      12x, back close,     false
             store,      12x, unbind,         false
@@ -67,5 +74,21 @@ class LeavingFormsIT extends OrderForms {
         ada.reload();
 
         assertEquals(asks ? List.of("beforeunload") : List.of(), dialogs);
+    }
+
+    @Test
+    void aDraftIsNotMergedWhileAnUnboundFormHasAnInvalidValue() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate(STEPS, "draft");
+        enter(control(ada, "title"), "Spades");
+        enter(control(ada, "budget"), "12x");
+        ada.evaluate(STEPS, "unbind");
+
+        assertEquals("state", ada.evaluate("edited.merge().catch((error) => error.code)"));
+
+        ada.evaluate("bind(edited)");
+        assertThat(control(ada, "budget")).hasValue("12x");
+        ada.evaluate(STEPS, "unbind dismiss merge");
+        awaitStored(Order::title, "Spades");
     }
 }
