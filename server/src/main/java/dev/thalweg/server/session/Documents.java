@@ -27,7 +27,6 @@ public final class Documents implements DocumentHost {
     /* The delay after which clients try again while the store is not available. */
     private static final int RETRY_SECONDS = 5;
     private static final ConnectError STOPPING = new ConnectError(503, "The server is stopping", 1);
-    private static final ConnectError MOVING = new ConnectError(503, "The document is moving to another server", 1);
 
     private final DocumentStore store;
     private final SessionContext context;
@@ -171,6 +170,8 @@ public final class Documents implements DocumentHost {
         /* Set when the document is closed before it has been loaded. */
         @Nullable
         CompletableFuture<Void> closed;
+        /* The response to those who wait or arrive while it is closed, with the reason. */
+        ConnectError closing = STOPPING;
 
         Entry(DocumentKey key, Loop loop) {
             this.key = key;
@@ -211,7 +212,7 @@ public final class Documents implements DocumentHost {
             if (stopping) {
                 refuse(newcomer, STOPPING);
             } else if (closed != null && !gone) {
-                refuse(newcomer, MOVING);
+                refuse(newcomer, closing);
             } else if (gone) {
                 Documents.this.connect(key, newcomer);
             } else if (rewrite != null) {
@@ -231,7 +232,7 @@ public final class Documents implements DocumentHost {
             if (stopping) {
                 work.fail(STOPPING);
             } else if (closed != null && !gone) {
-                work.fail(MOVING);
+                work.fail(closing);
             } else if (gone) {
                 Documents.this.run(key, loop, work);
             } else if (session != null) {
@@ -279,7 +280,7 @@ public final class Documents implements DocumentHost {
             waiting.clear();
             CompletableFuture<Void> end = closed;
             if (end != null) {
-                error = MOVING;
+                error = closing;
                 end();
                 end.complete(null);
             } else if (document != null && !stopping) {
@@ -335,24 +336,25 @@ public final class Documents implements DocumentHost {
         private void rewritten() {
             loading = false;
             if (closed != null || stopping || waiting.isEmpty() && tasks.isEmpty()) {
-                loaded(null, MOVING);
+                loaded(null, closing);
             } else {
                 load();
             }
         }
 
         /* The document is about to leave this node. */
-        private void cancelRewrite() {
+        private void beginClosing(String reason) {
+            closing = new ConnectError(503, reason, 1);
             if (rewrite != null) {
                 waiting.add(rewrite);
                 rewrite = null;
-                waiting.forEach(newcomer -> refuse(newcomer, MOVING));
+                waiting.forEach(newcomer -> refuse(newcomer, closing));
                 waiting.clear();
             }
         }
 
         void stop(String reason, CompletableFuture<Void> end) {
-            cancelRewrite();
+            beginClosing(reason);
             if (session == null || gone) {
                 end.complete(null);
             } else {
@@ -361,7 +363,7 @@ public final class Documents implements DocumentHost {
         }
 
         void close(String reason, CompletableFuture<Void> end) {
-            cancelRewrite();
+            beginClosing(reason);
             if (gone) {
                 end.complete(null);
             } else if (session != null) {
