@@ -55,7 +55,7 @@ class MalformedOperationsTest {
 
     static List<String> malformed() {
         return List.of("no JSON", "[]", "{}", edit(MAP, "7"), edit(MAP, "{\"type\":\"set\"}"),
-                edit(MAP, "{\"type\":\"shuffle\"}"),
+                edit(MAP, "{\"type\":\"shuffle\"}"), set("large", "1e999"), set("large", "{\"a\":[-1e999]}"),
                 // The messages of decoders quote these words.
                 edit(MAP, "{\"type\":\"sort has version 2\"}"), edit("unknown runtime operation", "{}"),
                 edit(MAP, "{\"type\":\"set\",\"key\":\"k\",\"value\":{\"type\":\"SharedLater\"}}"),
