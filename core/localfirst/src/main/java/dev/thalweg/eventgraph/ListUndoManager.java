@@ -11,7 +11,7 @@ import java.util.Map;
  *
  * <p>Edits of other agents have priority: an element keeps the place or value that another agent gave it since, and
  * stays deleted if another agent deleted it, too. Concurrent edits win as well, because a restored slot keeps the time
- * of the original.
+ * of the original. Undoing a move never deletes an element.
  */
 public final class ListUndoManager extends UndoManager<List<ListChange>> {
     private static final int MAX_SCANNED = 32;
@@ -131,18 +131,20 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
                 return;
             }
         }
+        boolean moves = plan.away.size() > 0;
         int back = -1;
         for (int i = 0; i < done.deleted.size(); i++) {
             int slot = done.deleted.get(i);
             if (isValue(slot) || done.inserted.has(slot)) {
                 continue;
             }
-            if (deletedByOthers(slot)) {
+            if (!moves && deletedByOthers(slot)) {
                 return;
             }
             back = back < 0 || elements.isLater(slot, back) ? slot : back;
         }
-        plan.place = back >= 0 && isFree(plan) && wouldWin(back, live, plan.away) ? back : -1;
+        // A place that loses against another agent's move keeps the element if that agent undoes it concurrently.
+        plan.place = back >= 0 && (wouldWin(back, live, plan.away) ? isFree(plan) : moves) ? back : -1;
     }
 
     /*

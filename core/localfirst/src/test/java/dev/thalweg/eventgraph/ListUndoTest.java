@@ -8,6 +8,8 @@ import dev.thalweg.json.ProtocolException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ListUndoTest {
     private final ListDocument ann = new ListDocument("ann");
@@ -128,6 +130,32 @@ class ListUndoTest {
         assertThat(exchange()).isEqualTo("[\"d\"]");
         undo.undo();
         assertThat(exchange()).isEqualTo("[\"a\", \"d\"]");
+    }
+
+    @Test
+    void undoingAMoveKeepsAnElementThatAnotherAgentDeletedConcurrently() throws ProtocolException {
+        ann.move(0, 2);
+        bob.delete(0, 1);
+        assertThat(exchange()).isEqualTo("[\"b\", \"c\", \"a\", \"d\"]");
+        undo.undo();
+        assertThat(exchange()).isEqualTo("[\"a\", \"b\", \"c\", \"d\"]");
+        undo.redo();
+        assertThat(exchange()).isEqualTo("[\"b\", \"c\", \"a\", \"d\"]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void twoAgentsUndoTheirMovesOfOneElement(boolean concurrently) throws ProtocolException {
+        ListUndoManager bobs = new ListUndoManager(new ListHistory(bob));
+        ann.move(0, 2);
+        bob.move(0, 3);
+        exchange();
+        undo.undo();
+        if (!concurrently) {
+            assertThat(exchange()).isEqualTo("[\"b\", \"c\", \"d\", \"a\"]");
+        }
+        bobs.undo();
+        assertThat(exchange()).isEqualTo("[\"a\", \"b\", \"c\", \"d\"]");
     }
 
     @Test
