@@ -115,8 +115,7 @@ export class Oracle {
                 requireNone(minus(minus(acceptedIn(before), acceptedIn(after)), deletable), "struck, but not selected");
             }
         } else {
-            // Words that are moved into a suggested cell share its fate.
-            const changed = minus(keysOf(after), keysOf(before)).filter((key) => !typed.includes(key[0]) && !(action.intoCell && left.includes(key[0])));
+            const changed = minus(keysOf(after), keysOf(before)).filter((key) => !typed.includes(key[0]));
             requireNone(changed, "a direct edit has changed the suggestions of letters");
             requireNone(minus(minus(before.stored, after.stored), deletable), "deleted, but not selected");
             requireNone(action.inside ? entered : [], "typed inside a suggestion, but exported");

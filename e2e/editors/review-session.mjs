@@ -159,7 +159,7 @@ class Session {
         this.log.push(`  ${command} ${second?.pos ?? ""}`);
         const selected = selectedIn(editor.state);
         editor.commands[command]();
-        return second ? { kind: "move", selected, intoCell: true } : { selected: command.startsWith("delete") ? undefined : [] };
+        return second ? { kind: "move", selected } : { selected: command.startsWith("delete") ? undefined : [] };
     }
 
     /** Returns the letters in the cells that pasted cells have replaced. */
@@ -186,8 +186,7 @@ class Session {
         if (!user.editor.state.selection.empty) {
             await this.input.press(user.editor, "Control+x");
             this.select(user, 0);
-            const intoCell = user.editor.isActive("table");
-            return { kind: "move", selected, intoCell, overwritten: await this.paste(user) };
+            return { kind: "move", selected, overwritten: await this.paste(user) };
         }
     }
 
@@ -199,7 +198,7 @@ class Session {
         if (selected.length > 0 && selection instanceof TextSelection && (target < from - 1 || target > to + 1)) {
             this.log.push(`  to ${target}`);
             await this.input.drag(user.editor, target);
-            return { kind: "move", selected, intoCell: cellAround(doc.resolve(target)) !== null };
+            return { kind: "move", selected };
         }
     }
 

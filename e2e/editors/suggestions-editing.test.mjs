@@ -225,6 +225,61 @@ for (const [command, accepted, undone] of [
     });
 }
 
+for (const how of ["cut and paste", "dragging"]) {
+    test(`words that an editor moves into a suggested row by ${how} outlive it`, async (t) => {
+        const { ada, reviewer, expect } = await open(t, PRICES);
+        await reviewer.at("7|");
+        await reviewer.press("Tab");
+        await reviewer.type("Pie");
+        await ada.at("|Tea", "Tea|");
+        if (how === "dragging") {
+            await input.drag(ada.editor, positionOf(ada.editor.state, "Pie|"));
+        } else {
+            await ada.press("Control+x");
+            await ada.at("Pie|");
+            await ada.press("Control+v");
+        }
+        const moved = tableOf(["", "4"], ["Cake", "7"], ["Tea", ""]);
+        await expect(moved, moved.replace("Tea", "PieTea"));
+        reviewer.suggestions.declineAll();
+        await expect(moved, moved);
+    });
+}
+
+test("a cut that begins in a suggested cell is still a move", async (t) => {
+    const { ada, reviewer } = await open(t, PRICES);
+    await reviewer.at("7|");
+    await reviewer.press("Tab");
+    await reviewer.press("Tab");
+    await reviewer.type("Pie");
+    await ada.at("Pie|", "End|");
+    await ada.press("Control+x");
+    await ada.at("|Pie");
+    await ada.press("Control+v");
+    assert.match(readDocument(ada.text, ada.editor.schema).textContent, /End/);
+});
+
+test("undoing a move into a suggested row makes all of that row a suggestion again", async (t) => {
+    const { ada, reviewer, expect } = await open(t, PRICES);
+    await reviewer.at("7|");
+    await reviewer.press("Tab");
+    await reviewer.type("Pie");
+    await ada.at("|Tea", "Tea|");
+    await input.drag(ada.editor, positionOf(ada.editor.state, "Pie|"));
+    await ada.press("Control+z");
+    await expect(PRICES, tableOf(["Tea", "4"], ["Cake", "7"], ["Pie", ""]));
+});
+
+test("a suggested level ends with its heading", async (t) => {
+    const { ada, reviewer, expect } = await open(t, "<h2>Menu</h2><p>End</p>");
+    await reviewer.at("|Menu");
+    reviewer.editor.commands.setHeading({ level: 1 });
+    await ada.at("|Menu");
+    ada.editor.commands.setParagraph();
+    await expect(...Array(2).fill("<p>Menu</p><p>End</p>"));
+    assert.deepEqual(ada.suggestions.list(), []);
+});
+
 async function withMergedCell(t) {
     const opened = await open(t, tableOf(["Tea", "4"], ["5"], ["Cake", "7"]).replace("<td>", '<td rowspan="2">'));
     await opened.reviewer.at("|4");

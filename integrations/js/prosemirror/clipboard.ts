@@ -25,7 +25,7 @@ interface Content {
 
 interface Cut extends Content {
     /** For each suggestion in it, how many characters that had before. */
-    readonly sizes: readonly (readonly [id: string, size: number])[];
+    sizes: readonly (readonly [id: string, size: number])[];
 }
 
 /* What an editor has cut from each text, until something else is copied. */
@@ -95,7 +95,10 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         if (content && isCut && !suggester.suggesting()) {
             const ids = new Set([...new Set(content.source.tagged.values())]
                 .flatMap((attributes) => marksOf(attributes).filter(({ pending }) => pending).map(({ tag }) => tag.id)));
-            cuts.set(text, { ...content, sizes: [...ids].map((id) => [id, suggester.sizeOf(id)]) });
+            const cut: Cut = { ...content, sizes: [...ids].map((id) => [id, suggester.sizeOf(id)]) };
+            cuts.set(text, cut);
+            // The editor may leave a selected cell or block in place. Its suggestion then does not tell whether the cut is back.
+            queueMicrotask(() => (cut.sizes = cut.sizes.filter(([id, size]) => suggester.sizeOf(id) < size)));
         } else {
             cuts.delete(text);
         }

@@ -255,6 +255,10 @@ class Comparison {
                     changed[name] = null;
                 }
             }
+            // Nor may declining a suggested default value bring back an attribute that the new type lacks.
+            for (const attr of Object.keys(old.node.attrs).filter((name) => !(name in line.node.attrs) && `$format:$.${name}` in stored)) {
+                changed[`$.${attr}`] = null;
+            }
         }
         if ((repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) && !sameJson(combined(stored).$in, wanted.$in)) {
             changed.$in = wanted.$in ?? null;

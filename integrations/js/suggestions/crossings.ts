@@ -4,7 +4,8 @@ import { containersOf, type Enclosure, type Span } from "../internal/blocks.js";
 import { combined } from "../internal/parts.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { changesOf } from "../prosemirror/spans.js";
-import { existenceTags, isStruck } from "./inherited.js";
+import { existenceTags, markOfKind } from "./inherited.js";
+import type { Mark } from "./tags.js";
 
 /* How many characters are read at first in search of the ends of a table. */
 const WINDOW = 256;
@@ -31,11 +32,12 @@ function markersAround(text: CollaborativeText, from: number, to: number): Attri
     }
 }
 
-/** Returns whether all blocks of the cell around a marker are struck. */
-export function isInStruckCell(text: CollaborativeText, position: number, marker: Attributes): boolean {
+/** Returns whether all blocks of the cell around a marker are inserted, or struck, by a suggestion. */
+export function isInSuggestedCell(text: CollaborativeText, position: number, marker: Attributes, kind: Mark["kind"]): boolean {
+    const has = (each: Attributes) => markOfKind(each, kind) !== undefined;
     const keyOf = (each: Attributes) => JSON.stringify(cellsOf(each).map(({ row, cell }) => [row.id, cell.id]));
-    return isStruck(marker) && cellsOf(marker).length > 0
-        && markersAround(text, position, position).every((each) => isStruck(each) || keyOf(each) !== keyOf(marker));
+    return has(marker) && cellsOf(marker).length > 0
+        && markersAround(text, position, position).every((each) => has(each) || keyOf(each) !== keyOf(marker));
 }
 
 export interface Crossing {

@@ -4,9 +4,9 @@ import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, growthOf } from "../internal/edits.js";
 import type { Translation } from "../internal/suggested.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
-import { cellsOf, crossingsOf, isBlockMarker, isInStruckCell } from "./crossings.js";
-import { formatTags, isStruck, markOfKind } from "./inherited.js";
-import { INSERTION, marksOf } from "./tags.js";
+import { cellsOf, crossingsOf, isBlockMarker, isInSuggestedCell } from "./crossings.js";
+import { formatTags, markOfKind } from "./inherited.js";
+import { INSERTION, marksOf, type Mark } from "./tags.js";
 
 /* How many characters are read at first in search of the start of a block. */
 const WINDOW = 256;
@@ -49,10 +49,15 @@ function endAfter(text: CollaborativeText, position: number): Delimiter | undefi
 /* Returns the attributes of the last marker of a block before a position. */
 const markerBefore = (text: CollaborativeText, position: number) => startBefore(text, position)?.attributes;
 
-/* Returns edits that also remove the suggested deletions of some delimiters. */
-function withoutDeletions(edits: readonly Edit[], delimiters: readonly Delimiter[]): readonly Edit[] {
-    return delimiters.reduce((all, { position, attributes }) => {
-        const removal = Object.fromEntries(marksOf(attributes).filter(({ kind }) => kind === "deletion").map(({ key }) => [key, null]));
+/** A delimiter that no longer depends on its suggestions of one kind. */
+interface Kept extends Delimiter {
+    readonly kind: Mark["kind"];
+}
+
+/* Returns edits that also remove these tags. */
+function withoutTagsOf(edits: readonly Edit[], delimiters: readonly Kept[]): readonly Edit[] {
+    return delimiters.reduce((all, { position, attributes, kind }) => {
+        const removal = Object.fromEntries(marksOf(attributes).filter((mark) => mark.kind === kind).map(({ key }) => [key, null]));
         const rest = position + 1 - all.reduce((sum, edit) => sum + consumed(edit), 0);
         let passed = 0;
         return [...all, ...(rest > 0 ? [{ retain: rest }] : [])].flatMap((edit: Edit): Edit[] => {
@@ -88,8 +93,8 @@ class Replacement {
             return !moved && before && before.id === after?.id && cellsOf(this.inserted[0]!.attributes).length === 0 ? previous : undefined;
         }
         if (moved) {
-            // Moved words must outlive the suggestion beside them. But without their cell, they would be in another one.
-            const marker = before && after ? markerBefore(this.text, this.from) : undefined;
+            // Moved words must outlive the suggestion around them.
+            const marker = before && after && !this.#outlives("insertion") ? markerBefore(this.text, this.from) : undefined;
             return markOfKind(marker, "insertion") && cellsOf(marker).length > 0 ? previous : undefined;
         }
         const replaced = read(this.text, this.from, this.to);
@@ -103,17 +108,24 @@ class Replacement {
         return after && !isBlockMarker(next) && marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id) ? next : undefined;
     }
 
-    /** Returns the delimiters of the block if it puts words into a struck cell. Without them, the words would end up in another cell. */
-    struckDelimiters(): Delimiter[] {
-        const [first] = this.inserted as [Span];
-        const hasWords = !isBlockMarker(first) && first.insert !== BLOCK_END && this.inserted.some(({ attributes }) => !isStruck(attributes));
-        const isAtStruck = isStruck(this.#previous?.attributes) || isStruck(this.#next?.attributes);
-        const start = hasWords && isAtStruck ? startBefore(this.text, this.from) : undefined;
-        if (!start || !isInStruckCell(this.text, start.position, start.attributes)) {
+    /* Whether it has words without a tag of a kind. */
+    #outlives(kind: Mark["kind"]): boolean {
+        return this.inserted.some((span) => !isBlockMarker(span) && span.insert !== BLOCK_END && !markOfKind(span.attributes, kind));
+    }
+
+    /**
+     * Returns the delimiters of the block if it puts words into a cell that a decision could remove without them. They would then end
+     * up in another cell.
+     */
+    keptDelimiters(kind: Mark["kind"]): Kept[] {
+        const has = (attributes: Attributes | undefined) => markOfKind(attributes, kind) !== undefined;
+        const isInside = !this.#isBetweenBlocks && (has(this.#previous?.attributes) || has(this.#next?.attributes));
+        const start = isInside && this.#outlives(kind) ? startBefore(this.text, this.from) : undefined;
+        if (!start || !isInSuggestedCell(this.text, start.position, start.attributes, kind)) {
             return [];
         }
         const end = endAfter(this.text, this.to);
-        return end && isStruck(end.attributes) ? [start, end] : [start];
+        return (end && has(end.attributes) ? [start, end] : [start]).map((delimiter) => ({ ...delimiter, kind }));
     }
 
     /** Returns the tags for the attributes that an insertion has from a suggested format. */
@@ -142,7 +154,7 @@ class Replacement {
 export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean): Translation {
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
-    const kept: Delimiter[] = [];
+    const kept: Kept[] = [];
     let [from, to] = [0, 0];
     let inserted: Span[] = [];
     for (const edit of [...edits, { retain: 0 }]) {
@@ -152,7 +164,7 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
             const replacement = new Replacement(text, from, to, inserted);
             const host = replacement.host(moved);
             const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
-            kept.push(...replacement.struckDelimiters());
+            kept.push(...replacement.keptDelimiters("deletion"), ...(moved ? replacement.keptDelimiters("insertion") : []));
             let ofCell: Attributes = {};
             for (const [i, span] of inserted.entries()) {
                 if (isBlockMarker(span)) {
@@ -176,5 +188,5 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
     const hasFormats = [...added.values()].some(({ formats }) => Object.keys(formats).length > 0);
     const correction = !hasFormats ? [] : edits.flatMap((edit): Edit[] =>
         ("insert" in edit ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }] : "retain" in edit ? [{ retain: edit.retain }] : []));
-    return { stored: withoutDeletions(stored, kept), correction };
+    return { stored: withoutTagsOf(stored, kept), correction };
 }
