@@ -192,7 +192,7 @@ class Session {
 
     async drag(user) {
         const selected = this.select(user, 2 + this.random(8));
-        const { selection, selection: { from, to }, doc } = user.editor.state;
+        const { selection, selection: { from, to } } = user.editor.state;
         this.#place += this.random(30) - 10;
         const target = this.position(user.editor);
         if (selected.length > 0 && selection instanceof TextSelection && (target < from - 1 || target > to + 1)) {
