@@ -1,4 +1,4 @@
-// Keeps values that are not in the document on the device, while their page is hidden or after it has ended.
+// Keeps values that are not in the document on the device, so that they outlast their page.
 
 import { randomId } from "../internal/hash.js";
 import { isObject } from "../internal/json.js";
@@ -6,6 +6,8 @@ import type { Container } from "../thalweg.js";
 
 /* A container with a store has the beginning of its keys in the local storage under this name. */
 const PREFIX = Symbol.for("thalweg.typed");
+/* The reason with which `clearStore` closes containers. */
+const CLEARED = "the store was cleared";
 
 /** A value that a user has entered. */
 export interface Kept {
@@ -34,8 +36,19 @@ export class KeptValues {
     readonly #id = randomId();
     #prefix: string | undefined;
     #written = false;
+    /* Whether the store was cleared, or another container has taken the record of this closed one. */
+    #ended = false;
 
-    constructor(private readonly container: Container) {}
+    constructor(private readonly container: Container) {
+        if (hasStore(container) && !container.disposed) {
+            container.on("closed", ({ reason }) => {
+                if (reason === CLEARED) {
+                    this.write([]);
+                    this.#ended = true;
+                }
+            });
+        }
+    }
 
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
@@ -53,7 +66,8 @@ export class KeptValues {
 
     /** Replaces the record, and returns whether that has succeeded. */
     write(values: readonly Kept[]): boolean {
-        return values.length === 0 && !this.#written || (this.#use((storage, prefix) => {
+        this.#ended ||= this.#written && this.container.connectionState === "closed" && !this.exists();
+        return values.length === 0 && !this.#written || !this.#ended && (this.#use((storage, prefix) => {
             if (values.length === 0) {
                 storage.removeItem(prefix + this.#id);
             } else {
@@ -69,9 +83,14 @@ export class KeptValues {
         return this.#use((storage, prefix) => storage.getItem(prefix + this.#id) !== null) ?? false;
     }
 
-    /** Removes the records of other pages, and returns their values; undefined while the user is not known. */
-    take(): Kept[] | undefined {
-        return this.#use((storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix) && key !== prefix + this.#id).flatMap((key) => {
+    /**
+     * Removes the records of other containers, and returns their values; undefined while the user is not known.
+     *
+     * @param except those that are in use in this page
+     */
+    take(except: readonly (KeptValues | undefined)[]): Kept[] | undefined {
+        const inUse = (id: string) => except.some((each) => each && each.#id === id);
+        return this.#use((storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix) && !inUse(key.slice(prefix.length))).flatMap((key) => {
             const values = parse(storage.getItem(key));
             storage.removeItem(key);
             return values;

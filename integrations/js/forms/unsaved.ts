@@ -127,13 +127,20 @@ export class Unsaved {
     }
 
     #load(): void {
-        const values = this.#loaded ? undefined : this.#device?.take();
+        // What a user is typing in this page moves when its binding ends.
+        const inUse = [...active].filter((each) => each === this || !each.#hidden && each.#typed.size > 0);
+        const values = this.#loaded ? undefined : this.#device?.take(inUse.map((each) => each.#device));
         this.#loaded ||= values !== undefined;
         values?.forEach((value) => this.giveBack(value));
     }
 
+    /* A store always has them, so that `clearStore` finds them from any tab. */
+    get #keepsTyped(): boolean {
+        return this.#hidden || hasStore(this.container);
+    }
+
     #keep(): void {
-        const typed = this.#hidden ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting] : [];
+        const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting] : [];
         this.#returnedStored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
@@ -145,7 +152,7 @@ export class Unsaved {
     /** Call it when the state of a field may have changed. */
     track(field: Field): void {
         if (field.typed ? this.#typed.add(field) : this.#typed.delete(field)) {
-            if (this.#hidden) {
+            if (this.#keepsTyped) {
                 this.#keep();
             }
             this.#publish();

@@ -3,6 +3,7 @@ package dev.thalweg.e2e.editors;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
 import dev.thalweg.protocol.Scopes;
 import java.io.IOException;
@@ -12,8 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Work in a form that is no longer bound, when the user leaves the page or merges a draft. */
+/** Work in a form, when the user leaves the page, merges a draft or clears the store. */
 @Tag("interop")
 class LeavingFormsIT extends OrderForms {
     private static final String STEPS = """
@@ -74,6 +76,72 @@ class LeavingFormsIT extends OrderForms {
         ada.reload();
 
         assertEquals(asks ? List.of("beforeunload") : List.of(), dialogs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"12", "12x"})
+    void aTypedValueKeepsItsStoreFromBeingCleared(String budget) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page other = otherTab(ada);
+        ada.evaluate(STEPS, "store");
+        type(control(ada, "budget"), budget);
+
+        for (Page tab : List.of(ada, other)) {
+            tab.waitForFunction("localStorage.length > 0");
+            assertEquals(List.of(id),
+                    tab.evaluate(
+                            "async () => (await unsentDocuments(client, { store: 'orders' })).map(({ id }) => id)"));
+            assertEquals(409, tab.evaluate("clearStore('orders').catch((error) => error.status)"));
+        }
+
+        control(ada, "budget").press("Escape");
+        assertEquals("cleared", ada.evaluate("clearStore('orders').then(() => 'cleared')"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"this tab", "another tab", "after closing"})
+    void aClearedStoreDoesNotGetATypedValueAgain(String where) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.onDialog(Dialog::accept);
+        Page clearing = where.equals("another tab") ? otherTab(ada) : ada;
+        ada.evaluate(STEPS, "store");
+        enter(control(ada, "budget"), "12x");
+        if (where.equals("after closing")) {
+            ada.evaluate(STEPS, "close");
+        }
+
+        clearing.evaluate("clearStore('orders', { force: true })");
+        ada.waitForFunction("edited.connectionState === 'closed'");
+        ada.reload();
+
+        assertEquals(List.of(), ada.evaluate("Object.values(localStorage)"));
+    }
+
+    @Test
+    void aValueThatIsBeingTypedMovesOnceToAnotherContainerOfItsStore() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate(STEPS, "store");
+        type(control(ada, "title"), "Spa");
+
+        ada.evaluate("""
+                async () => {
+                    await edited.close();
+                    const next = await openAgain({ store: "orders" });
+                    // A framework can begin the next binding before it ends the previous one.
+                    bindForm(document.createElement("form"), { value: next.initialObjects.extras, container: next });
+                    bind(window.edited = next);
+                }""");
+        ada.keyboard().type("des\n");
+
+        awaitStored(Order::title, "Spades");
+        assertEquals(0, ada.evaluate("statusStore(edited).get().returnedValues.length"));
+    }
+
+    private static Page otherTab(Page page) {
+        Page other = page.context().newPage();
+        other.navigate(page.url());
+        assertThat(other.locator("#status")).hasText("connected");
+        return other;
     }
 
     @Test
