@@ -5,6 +5,7 @@ import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Field, type Interrupted } from "./field.js";
 import type { Form } from "./form.js";
+import { guard } from "./guards.js";
 import { Note, setAttribute, setEnabled } from "./marks.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
@@ -98,6 +99,7 @@ export class ControlField extends Field {
 
     #listen(control: Control): void {
         bound.add(control);
+        guard(control);
         const on = <E extends keyof HTMLElementEventMap>(event: E, listener: (event: HTMLElementEventMap[E]) => unknown) =>
             (control as HTMLElement).addEventListener(event, listener, { signal: this.#closed.signal });
         const typed = () => {

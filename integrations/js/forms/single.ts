@@ -5,6 +5,7 @@ import { isObject } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
 import { Field, snapshot } from "./field.js";
 import { type Visit } from "./focus.js";
+import { guard } from "./guards.js";
 import type { BoundField, FieldOptions } from "./options.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
@@ -66,6 +67,7 @@ class ValueField extends Field {
     protected override enter(element: HTMLElement): Visit | undefined {
         const visit = super.enter(element);
         if (visit) {
+            guard(element);
             element.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
             if (isTyping(element)) {
                 element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
@@ -99,6 +101,8 @@ class ValueField extends Field {
     set(value: unknown): void {
         const control = Array.isArray(value) || typeof value === "boolean" ? undefined : typingControl();
         [this.input, this.control] = [value, control];
+        // A component need not report its focus.
+        guard(activeElement());
         if (control) {
             this.enter(control);
             this.type();

@@ -1,0 +1,78 @@
+package dev.thalweg.e2e.editors;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import dev.thalweg.protocol.Scopes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Values that the browser could put into a form: those of an earlier visit, and those of its own undo steps. */
+@Tag("interop")
+class OutdatedValuesIT extends OrderForms {
+    /** Browsers restore the controls that exist when a page has loaded. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "autocomplete=address-level2"})
+    void afterBackAControlShowsTheStoredValue(String hint) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Path page = project.resolve("target/plain/index.html");
+        Files.writeString(page.resolveSibling("static.html"),
+                Files.readString(page) + "<form id=address><input name=city " + hint + "></form>");
+        String bind = "void bindForm(document.forms.address, { value: order.address, container })";
+        ada.navigate(ada.url().replace("index.html", "static.html"));
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.evaluate(bind);
+        enter(control(ada, "city"), "Bern");
+        assertThat(control(ada, "city")).hasAttribute("autocomplete", hint.isEmpty() ? "off" : "address-level2");
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.navigate("about:blank");
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        bob.evaluate("order.address.city = 'Bern-Ost', container.synced()");
+
+        ada.goBack();
+        ada.waitForFunction("window.order?.address.city === 'Bern-Ost'");
+        ada.evaluate(bind);
+
+        assertThat(control(ada, "city")).hasValue("Bern-Ost");
+        assertThat(ada.locator("#status")).hasText("connected");
+    }
+
+    @Test
+    void undoAndRedoEndAtTheValueOfAnotherUser() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        Locator title = control(ada, "title");
+        enter(title, "Pump");
+        assertThat(control(bob, "title")).hasValue("Pump");
+        enter(control(bob, "title"), "Pump 3");
+        assertThat(title).hasValue("Pump 3");
+
+        List.of("Control+z", "Control+Shift+z").forEach(title::press);
+        assertEquals("Pump 3", title.inputValue());
+
+        List.of("End", "b", "Control+z", "Control+z", "Control+z").forEach(title::press);
+        assertEquals("Pump 3", title.inputValue());
+        List.of("Control+Shift+z", "Control+Shift+z", "Enter").forEach(title::press);
+        awaitStored(Order::title, "Pump 3b");
+    }
+
+    @Test
+    void undoAndRedoDoNotAddDiscardedTextToAComponent() throws IOException {
+        Locator budget = open("material", "Ada", Scopes.ALL).getByLabel("Budget");
+        enter(budget, "12");
+        List.of("3", "Escape").forEach(budget::press);
+        assertThat(budget).hasValue("12");
+
+        List.of("Control+z", "Control+Shift+z").forEach(budget::press);
+
+        assertEquals("12", budget.inputValue());
+    }
+}
