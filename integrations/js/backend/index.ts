@@ -101,6 +101,8 @@ async function get(url: string, options: BackendRequestOptions, timeout: number)
             // With these, Spring Security shows no password dialog, and does not return to this URL after a login.
             headers: { Accept: "application/json", "X-Requested-With": "XMLHttpRequest" },
             redirect: "manual",
+            // After Back, browsers would use the token of the previous user.
+            cache: "no-store",
             signal,
         });
         text = await response.text();
