@@ -2,6 +2,7 @@ import { isActive, refocus } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
 import { Visit } from "./focus.js";
+import { forgetSteps } from "./guards.js";
 import type { Kept } from "./kept.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
@@ -449,6 +450,7 @@ export abstract class Field {
             scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen: this.#seen },
                 () => valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value)));
         }
+        forgetSteps(this.element);
         this.#visit?.end();
         [this.#visit, this.#enabled] = [undefined, true];
         scope.page.remove(this);

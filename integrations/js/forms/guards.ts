@@ -1,10 +1,12 @@
 // Keeps the browser from putting outdated values into controls, which would then count as entered.
 
+import { ControlUndo } from "./undo.js";
 import type { Control } from "./values.js";
 
 const AUTOCOMPLETE = "autocomplete";
+const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email", "number"]);
 
-const guarded = new WeakSet<Element>();
+const guarded = new WeakMap<Element, ControlUndo | undefined>();
 /* The controls with a hint for autofill, such as "email". */
 const hinted = new Set<WeakRef<Element>>();
 
@@ -30,33 +32,14 @@ function preventRestoring(control: Control): void {
     }
 }
 
-/* Chromium keeps its undo steps when a script replaces the value. A redo then adds their text to the new one. */
-function limitUndo(control: Control): void {
-    let entered = control.value;
-    /* The latest value from a script, and how many steps after it can be redone. */
-    let replaced: { readonly value: string; undone: number } | undefined;
-    const element: HTMLElement = control;
-    element.addEventListener("input", () => (entered = control.value), true);
-    element.addEventListener("beforeinput", (event) => {
-        if (control.value !== entered) {
-            replaced = { value: entered = control.value, undone: 0 };
-        }
-        if (replaced && event.inputType.startsWith("history")) {
-            const isUndo = event.inputType === "historyUndo";
-            if (isUndo ? control.value === replaced.value : replaced.undone === 0) {
-                event.preventDefault();
-            } else {
-                replaced.undone += isUndo ? 1 : -1;
-            }
-        }
-    });
-}
-
 /** Guards an element if it is a control. That never ends, because a control keeps its value after its binding. */
 export function guard(element: Element | undefined): void {
     if (element?.matches("input, textarea, select") && !guarded.has(element)) {
-        guarded.add(element);
-        preventRestoring(element as Control);
-        limitUndo(element as Control);
+        const control = element as HTMLInputElement;
+        guarded.set(control, TEXT_TYPES.has(control.type) ? new ControlUndo(control) : undefined);
+        preventRestoring(control);
     }
 }
+
+/** Call it when the binding of a control ends, because the next one can be for another record. */
+export const forgetSteps = (element: Element | undefined): void => element && guarded.get(element)?.clear();

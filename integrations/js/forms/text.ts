@@ -3,8 +3,10 @@
 import { Binding } from "../internal/binding.js";
 import { cleanText } from "../internal/blocks.js";
 import { transformPosition } from "../internal/edits.js";
+import { isActive } from "../internal/focus.js";
 import type { Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
+import { directionOf } from "./undo.js";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 
@@ -59,13 +61,9 @@ export class TextControl {
         const { signal } = this.#closed;
         element.addEventListener("input", () => this.#write(), { signal });
         // The browser's own undo would also take back what others have typed.
-        element.addEventListener("beforeinput", (event) => event.inputType.startsWith("history") && this.#revert(event, event.inputType === "historyRedo"), { signal });
-        element.addEventListener("keydown", (event) => {
-            const key = event.key?.toLowerCase();
-            if ((event.ctrlKey || event.metaKey) && !event.altKey && (key === "z" || key === "y" && event.ctrlKey)) {
-                this.#revert(event, key === "y" || event.shiftKey);
-            }
-        }, { signal });
+        for (const type of ["beforeinput", "keydown"] as const) {
+            element.addEventListener(type, (event) => this.#revert(event), { signal, capture: true });
+        }
     }
 
     /* Controls drop carriage returns, and inputs also line feeds. With a stand-in for each, positions stay the same. */
@@ -122,9 +120,15 @@ export class TextControl {
         return this.control.value === text;
     }
 
-    #revert(event: Event, redo: boolean): void {
-        event.preventDefault();
-        this.edit(() => (redo ? this.#binding.redo() : this.#binding.undo()));
+    #revert(event: KeyboardEvent | InputEvent): void {
+        const direction = directionOf(event);
+        if (direction) {
+            event.preventDefault();
+            // Chromium sends the undo of another control here if the latest typing was in this one.
+            if (event.type === "keydown" || isActive(this.control)) {
+                this.edit(() => this.#binding[direction]());
+            }
+        }
     }
 
     close(): void {

@@ -7,9 +7,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.protocol.Scopes;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +64,58 @@ class OutdatedValuesIT extends OrderForms {
         assertEquals("Pump 3", title.inputValue());
         List.of("Control+Shift+z", "Control+Shift+z", "Enter").forEach(title::press);
         awaitStored(Order::title, "Pump 3b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react", "material"})
+    void undoBringsBackDeletedText(String page) throws IOException {
+        Locator budget = open(page, "Ada", Scopes.ALL).getByLabel("Budget");
+        List.of("9", "Escape", "1", "2", "Control+a", "Delete", "Control+z").forEach(budget::press);
+        assertEquals("12", budget.inputValue());
+
+        budget.press("Tab");
+
+        awaitStored(Order::budget, Optional.of(new BigDecimal("12")));
+    }
+
+    @Test
+    void undoStaysInItsControl() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        enter(control(ada, "title"), "Pump");
+        ada.evaluate("document.body.append(Object.assign(document.createElement('input'), { name: 'other' }))");
+        enter(control(ada, "budget"), "12");
+        type(control(ada, "notes"), "report");
+
+        List.of("Control+z", "Control+z").forEach(control(ada, "title")::press);
+        List.of("Control+z", "Control+z").forEach(control(ada, "other")::press);
+
+        awaitStored(Order::title, "Tools");
+        assertEquals(List.of("12", "report"), List.of(control(ada, "budget").inputValue(), notes(ada)));
+    }
+
+    @Test
+    void undoDoesNotBringTheTextOfOneRecordIntoTheNext() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Locator budget = control(ada, "budget");
+        enter(budget, "12");
+        List.of("Control+a", "Delete", "Enter").forEach(budget::press);
+        ada.evaluate(
+                "unbind(), void bindForm(document.forms[0], { value: container.initialObjects.extras, container })");
+
+        budget.press("Control+z");
+
+        assertEquals("", budget.inputValue());
+    }
+
+    @Test
+    void anApplicationCanTakeOverTheKeys() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate("addEventListener('keydown', (event) => event.ctrlKey && event.preventDefault())");
+        type(control(ada, "title"), "Pump");
+
+        control(ada, "title").press("Control+z");
+
+        assertEquals("Pump", control(ada, "title").inputValue());
     }
 
     @Test

@@ -1,0 +1,106 @@
+// Undo and redo inside one control. A browser's own steps belong to the whole page, and outlive a value that a script has replaced.
+// They would then double text, change another field, or put the text of one record into the next.
+
+import { isActive } from "../internal/focus.js";
+
+type TextElement = HTMLInputElement | HTMLTextAreaElement;
+type Direction = "undo" | "redo";
+
+const MAX_STEPS = 100;
+/* The kinds of input that continue a step. */
+const CONTINUING = /^(insertText|insertCompositionText|deleteContent\w+)$/;
+
+interface State {
+    readonly value: string;
+    readonly start: number | null;
+    readonly end: number | null;
+}
+
+/** Returns what a key or a command of a menu asks for. */
+export function directionOf(event: KeyboardEvent | InputEvent): Direction | undefined {
+    if ("inputType" in event) {
+        return event.inputType === "historyUndo" ? "undo" : event.inputType === "historyRedo" ? "redo" : undefined;
+    }
+    // In layouts without Latin letters, the position of the key counts.
+    const key = (/^\P{sc=Latin}$/u.test(event.key) && /\p{L}/u.test(event.key) ? event.code.slice("Key".length) : event.key)?.toLowerCase();
+    return !(event.ctrlKey || event.metaKey) || event.altKey ? undefined
+        : key === "z" ? event.shiftKey ? "redo" : "undo" : key === "y" && event.ctrlKey ? "redo" : undefined;
+}
+
+/** The steps of a user in one control, since a script has last replaced its value. */
+export class ControlUndo {
+    #steps: Record<Direction, State[]> = { undo: [], redo: [] };
+    /* After the latest input. */
+    #latest: State;
+    /* That of the step which is still open. */
+    #inputType: string | undefined;
+
+    constructor(private readonly control: TextElement) {
+        this.#latest = this.#state();
+        const element: HTMLElement = control;
+        element.addEventListener("beforeinput", (event) => (directionOf(event) ? this.#handle(event) : this.#record(event)));
+        element.addEventListener("input", ({ isTrusted }) => {
+            this.#latest = this.#state();
+            this.#steps.redo = isTrusted ? [] : this.#steps.redo;
+        }, true);
+        element.addEventListener("focusout", () => (this.#inputType = undefined));
+        element.addEventListener("keydown", (event) => {
+            // The application's own listeners come first.
+            if (directionOf(event)) {
+                control.ownerDocument.defaultView?.addEventListener("keydown", (last) => last === event && this.#handle(event), { once: true });
+            }
+        });
+    }
+
+    clear(): void {
+        [this.#steps, this.#latest, this.#inputType] = [{ undo: [], redo: [] }, this.#state(), undefined];
+    }
+
+    #state(): State {
+        const { value, selectionStart: start, selectionEnd: end } = this.control;
+        return { value, start, end };
+    }
+
+    #present(): State {
+        if (this.control.value !== this.#latest.value) {
+            this.clear();
+        }
+        return this.#state();
+    }
+
+    #record({ inputType, isComposing }: InputEvent): void {
+        const present = this.#present();
+        const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
+        if (inputType !== this.#inputType || !CONTINUING.test(inputType) || !isAtCaret) {
+            this.#steps.undo = [...this.#steps.undo.slice(1 - MAX_STEPS), present];
+        }
+        this.#inputType = inputType;
+    }
+
+    #handle(event: KeyboardEvent | InputEvent): void {
+        const { control } = this;
+        if (event.defaultPrevented || event.isComposing) {
+            return;
+        }
+        event.preventDefault();
+        const [present, direction] = [this.#present(), directionOf(event)!];
+        const steps = isActive(control) && !control.readOnly ? this.#steps[direction] : [];
+        // Enter in an input, for example, has begun a step without a change.
+        const [state] = steps.splice(Math.max(0, steps.findLastIndex(({ value }) => value !== present.value)));
+        if (state && state.value !== present.value) {
+            this.#steps[direction === "undo" ? "redo" : "undo"].push(present);
+            this.#show(state);
+        }
+    }
+
+    #show({ value, start, end }: State): void {
+        const { control } = this;
+        // React ignores a value that is set through the element's own property.
+        Reflect.set(Object.getPrototypeOf(control) as object, "value", value, control);
+        if (start !== null) {
+            control.setSelectionRange(start, end);
+        }
+        this.#inputType = undefined;
+        control.dispatchEvent(new Event("input", { bubbles: true, composed: true }));
+    }
+}
