@@ -8,6 +8,8 @@ import type { Container } from "../thalweg.js";
 const PREFIX = Symbol.for("thalweg.typed");
 /* The reason with which `clearStore` closes containers. */
 const CLEARED = "the store was cleared";
+/* A page that has just ended may still have its lock. */
+const PATIENCE_MILLIS = 2000;
 
 /** A value that a user has entered. */
 export interface Kept {
@@ -38,6 +40,7 @@ export class KeptValues {
     #written = false;
     /* Whether the store was cleared, or another container has taken the record of this closed one. */
     #ended = false;
+    #release: (() => void) | undefined;
 
     constructor(private readonly container: Container) {
         if (hasStore(container) && !container.disposed) {
@@ -83,17 +86,46 @@ export class KeptValues {
         return this.#use((storage, prefix) => storage.getItem(prefix + this.#id) !== null) ?? false;
     }
 
+    /** The locks by which the pages of a store know of each other. Insecure origins have none. */
+    get locks(): LockManager | undefined {
+        return hasStore(this.container) ? globalThis.document?.defaultView?.navigator.locks : undefined;
+    }
+
+    /** Sets whether a page shows the values, so that others leave the record alone. */
+    setShown(shown: boolean): void {
+        if (shown && !this.#release) {
+            const released = new Promise<void>((resolve) => (this.#release = resolve));
+            this.#use((_, prefix) => this.locks?.request(prefix + this.#id, () => released).catch(() => {}));
+        } else if (!shown) {
+            this.#release?.();
+            this.#release = undefined;
+        }
+    }
+
     /**
-     * Removes the records of other containers, and returns their values; undefined while the user is not known.
+     * Removes the records that no page shows, and passes on their values. Returns false while the user is not known.
      *
-     * @param except those that are in use in this page
+     * @param inUse returns the records of this page that must stay, or undefined if it no longer wants any
      */
-    take(except: readonly (KeptValues | undefined)[]): Kept[] | undefined {
-        const inUse = (id: string) => except.some((each) => each && each.#id === id);
-        return this.#use((storage, prefix) => Object.keys(storage).filter((key) => key.startsWith(prefix) && !inUse(key.slice(prefix.length))).flatMap((key) => {
-            const values = parse(storage.getItem(key));
-            storage.removeItem(key);
-            return values;
-        }));
+    take(inUse: () => readonly (KeptValues | undefined)[] | undefined, receive: (value: Kept) => void): boolean {
+        return this.#use((storage, prefix) => {
+            for (const key of Object.keys(storage).filter((each) => each.startsWith(prefix) && each !== prefix + this.#id)) {
+                const take = () => {
+                    if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {
+                        const values = parse(storage.getItem(key));
+                        storage.removeItem(key);
+                        values.forEach(receive);
+                    }
+                };
+                if (this.locks) {
+                    const signal = AbortSignal.timeout(PATIENCE_MILLIS);
+                    // A browser can also refuse to use locks.
+                    this.locks.request(key, { signal }, take).catch(() => signal.aborted || take());
+                } else {
+                    take();
+                }
+            }
+            return true;
+        }) ?? false;
     }
 }

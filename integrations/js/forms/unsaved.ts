@@ -71,19 +71,26 @@ export class Unsaved {
         active.add(this);
         this.#endWarnings ??= this.#warnBeforeLeaving(page?.defaultView);
         this.#hidden = page?.visibilityState === "hidden";
+        const setShown = (shown: boolean) => this.#device?.setShown(shown && this.container.connectionState !== "closed");
+        setShown(true);
         this.#load();
         return all(
             on(page?.defaultView, "pagehide", () => {
                 this.#endInterruptions();
                 [...this.#typed].forEach((field) => field.ready && field.commit());
                 setHidden(true);
+                setShown(false);
             }),
-            on(page?.defaultView, "pageshow", () => setHidden(page?.visibilityState === "hidden")),
+            on(page?.defaultView, "pageshow", () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
+            this.container.on("closed", () => setShown(false)),
             on(page, "visibilitychange", () => setHidden(page?.visibilityState === "hidden")),
             this.container.audience.on("*", () => this.#load()),
             this.container.on("connected", () => this.#load()),
             () => {
                 active.delete(this);
+                setShown(false);
+                // A record may have been on its way.
+                this.#loaded &&= this.#device?.locks === undefined;
                 queueMicrotask(() => (this.#handOver(), this.#release()));
             },
         );
@@ -128,15 +135,13 @@ export class Unsaved {
 
     #load(): void {
         // What a user is typing in this page moves when its binding ends.
-        const inUse = [...active].filter((each) => each === this || !each.#hidden && each.#typed.size > 0);
-        const values = this.#loaded ? undefined : this.#device?.take(inUse.map((each) => each.#device));
-        this.#loaded ||= values !== undefined;
-        values?.forEach((value) => this.giveBack(value));
+        const inUse = () => (active.has(this) ? [...active].filter((each) => !each.#hidden && each.#typed.size > 0).map((each) => each.#device) : undefined);
+        this.#loaded ||= this.#device?.take(inUse, (value) => this.giveBack(value)) === true;
     }
 
-    /* A store always has them, so that `clearStore` finds them from any tab. */
+    /* With these, `clearStore` finds them from any tab. Without locks, another window would take them while the user is typing. */
     get #keepsTyped(): boolean {
-        return this.#hidden || hasStore(this.container);
+        return this.#hidden || this.#device?.locks !== undefined;
     }
 
     #keep(): void {

@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.editors;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Dialog;
@@ -135,6 +136,27 @@ class LeavingFormsIT extends OrderForms {
 
         awaitStored(Order::title, "Spades");
         assertEquals(0, ada.evaluate("statusStore(edited).get().returnedValues.length"));
+    }
+
+    @Test
+    void anotherTabGetsATypedValueOnlyAfterItsOwnHasEnded() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page other = otherTab(ada);
+        ada.evaluate(STEPS, "store");
+        type(control(ada, "budget"), "12x");
+        other.waitForFunction("localStorage.length > 0");
+
+        other.evaluate(STEPS, "store");
+        await().pollInSameThread().until(() -> other.evaluate("""
+                async () => (await navigator.locks.query()).pending.every(({ name }) => !name.includes("/typed/"))"""),
+                Boolean.TRUE::equals);
+        assertEquals("", control(other, "budget").inputValue());
+
+        ada.close();
+        other.reload();
+        assertThat(other.locator("#status")).hasText("connected");
+        other.evaluate(STEPS, "store");
+        assertThat(control(other, "budget")).hasValue("12x");
     }
 
     private static Page otherTab(Page page) {
