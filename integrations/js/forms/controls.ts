@@ -19,6 +19,11 @@ function isRevisited(): boolean {
     return ["reload", "back_forward"].includes((performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ?? "");
 }
 
+/** Whether the user has made a choice in a control that has never been bound. */
+function isChosenEarly(control: Control): boolean {
+    return !bound.has(control) && isChoice(control) && globalThis.CSS?.supports?.("selector(:user-valid)") && control.matches(":user-valid, :user-invalid");
+}
+
 /** The controls of a form that have one name. */
 export class ControlField extends Field {
     readonly #closed = new AbortController();
@@ -47,6 +52,7 @@ export class ControlField extends Field {
         const early = controls.find((control) => !bound.has(control) && isTyping(control) && control.value !== "" && control.value !== control.defaultValue);
         this.#control = early ?? controls.find((control) => control.type !== "output") ?? controls[0]!;
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
+        const chosen = controls.some(isChosenEarly) ? chosenIn(controls) : [];
         controls.forEach((control) => this.#listen(control));
         this.#markThreads();
         this.refresh();
@@ -56,6 +62,9 @@ export class ControlField extends Field {
         }
         if (early) {
             this.#keepEarly(early as HTMLInputElement, text);
+        }
+        if (chosen.some((each) => !chosenIn(controls).includes(each))) {
+            form.page.unsaved.giveBack({ name, text: chosen.join("\n") });
         }
         form.page.add(this);
         if (active === this.#control && active.value === text && selectionStart != null) {

@@ -1,7 +1,7 @@
 import { all, type Unsubscribe } from "../stores/store.js";
 import { Buttons } from "./buttons.js";
 import { ControlField } from "./controls.js";
-import { Note } from "./marks.js";
+import { Note, removeCopies } from "./marks.js";
 import type { FormOptions, Problem } from "./options.js";
 import { Rows } from "./rows.js";
 import { Scope } from "./scope.js";
@@ -57,6 +57,7 @@ export class Form extends Scope {
         if (forms.has(root)) {
             throw Object.assign(new Error("this element is bound already; end that binding first"), { code: "state" });
         }
+        removeCopies(root);
         this.#problem = new Note("error", [], () => this.noteFor("error", ""), (note) => root.append(note));
         this.#buttons = new Buttons(this);
         forms.set(root, this);

@@ -7,6 +7,20 @@ import { DISMISS, RETURNED } from "./problems.js";
 
 /* The controls that a form has disabled. It never enables those that the application has disabled. */
 const disabled = new WeakSet<Element>();
+const ADDED = "data-thalweg-added";
+const added = new WeakSet<Element>();
+
+/** Marks an element that a binding adds to the page, and returns it. */
+export function markAdded<E extends Element>(element: E): E {
+    added.add(element);
+    element.setAttribute(ADDED, "");
+    return element;
+}
+
+/** Removes the copies of such elements. htmx and Turbo make them when they restore a page, and nothing would bind them. */
+export function removeCopies(root: Element): void {
+    root.querySelectorAll(`[${ADDED}]`).forEach((element) => added.has(element) || element.remove());
+}
 
 export function setEnabled(control: Element, enabled: boolean): void {
     if (enabled ? disabled.delete(control) : !control.hasAttribute("disabled") && disabled.add(control)) {
@@ -24,7 +38,7 @@ export function setAttribute(element: Element, name: string, value: string): voi
 
 /** Returns the element that gives a value back to its author. */
 export function returnedNote({ text, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
-    const note = Object.assign(document.createElement("p"), { className: "thalweg-returned" });
+    const note = markAdded(Object.assign(document.createElement("p"), { className: "thalweg-returned" }));
     const quote = Object.assign(document.createElement("q"), { textContent: text });
     quote.style.whiteSpace = "pre-wrap";
     note.setAttribute("role", "alert");
@@ -54,7 +68,7 @@ export class Note {
         if (text !== "" && !this.#element) {
             const own = this.find();
             this.#created = !own;
-            this.#element = own ?? Object.assign(document.createElement("span"), { className: `thalweg-${this.kind}` });
+            this.#element = own ?? markAdded(Object.assign(document.createElement("span"), { className: `thalweg-${this.kind}` }));
             this.#element.id ||= `thalweg-${randomId()}`;
             this.#describe(this.#element.id, true);
             if (!own) {

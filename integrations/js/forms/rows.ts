@@ -6,7 +6,7 @@ import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
 import type { Form } from "./form.js";
-import { setEnabled } from "./marks.js";
+import { markAdded, setEnabled } from "./marks.js";
 import { invalidArgument } from "./scope.js";
 import { isNode } from "./sources.js";
 
@@ -128,7 +128,7 @@ export class Rows {
             radio.dataset.name ??= radio.name;
             radio.name += `-${suffix}`;
         }
-        return root;
+        return markAdded(root);
     }
 
     #remove(node: unknown, row: Form): void {

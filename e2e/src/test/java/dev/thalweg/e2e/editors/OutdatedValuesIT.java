@@ -48,6 +48,32 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @Test
+    void aFormThatIsRestoredFromItsHtmlHasNoRowsOrErrorsOfTheEarlierBinding() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        enter(control(ada, "budget"), "12x");
+        String html = ada.locator("main").innerHTML();
+        control(ada, "budget").press("Escape");
+
+        ada.evaluate("(html) => (unbind(), document.querySelector('main').innerHTML = html, bind(container))", html);
+
+        assertThat(control(ada, "article")).hasValue("saw");
+        assertThat(ada.locator(".thalweg-error")).hasCount(0);
+    }
+
+    @Test
+    void choicesFromBeforeTheBindingAreReturned() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate("unbind(), document.forms[0].innerHTML += ''");
+        control(ada, "payment").last().check();
+        control(ada, "priority").press("ArrowDown");
+
+        ada.evaluate("bind(container)");
+
+        assertThat(ada.locator(".thalweg-returned q")).hasText(new String[] {"HIGH", "INVOICE"});
+        assertThat(control(ada, "payment").first()).isChecked();
+    }
+
+    @Test
     void undoAndRedoEndAtTheValueOfAnotherUser() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         Page bob = open("plain", "Bob", Scopes.ALL);
