@@ -16,6 +16,7 @@ import { followDrag, prepareDrop } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
 import { inputProps, isUnwanted } from "./struck.js";
+import { prepareComposition, styleCodeBlocks } from "./widgets.js";
 import { contentsOf } from "./write.js";
 
 export type { ContentOptions, Removal } from "../internal/safe.js";
@@ -83,6 +84,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 drop(view, event) {
                     return prepareDrop(key.getState(view.state)?.drag, view, event) || props?.handleDOMEvents?.drop?.call(this, view, event);
                 },
+                compositionstart: (view) => prepareComposition(view, key.getState(view.state)?.cursors),
                 beforeinput(view, event) {
                     const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
                     if (command) {
@@ -103,8 +105,13 @@ export function collaboration(options: CollaborationOptions): Plugin {
             }
             const own = connection;
             own.attach();
+            styleCodeBlocks(view);
             return {
-                update: (_, previous) => own.update(previous),
+                update(_, previous) {
+                    // The editor may have been put into a shadow tree since.
+                    styleCodeBlocks(view);
+                    own.update(previous);
+                },
                 destroy() {
                     own.attached = false;
                     // If only the list of plugins changes, a new plugin view takes over at once, with the undo steps.

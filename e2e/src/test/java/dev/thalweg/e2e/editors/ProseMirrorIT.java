@@ -131,6 +131,38 @@ class ProseMirrorIT {
         assertThat(page.locator("#ada .ProseMirror")).containsText("two日本!");
     }
 
+    @ParameterizedTest
+    @CsvSource({"prosemirror, '', 0", "tiptap, '', 0", "tiptap, old, 0", "tiptap, old, 3"})
+    void keysReachACodeBlockThatBeginsWithTheCaretOfAnotherUser(String binding, String code, int selected) {
+        start(binding, "SharedString", "<pre><code>" + code + "</code></pre><p>end</p>");
+        selectAtBobsCaret(selected);
+
+        page.keyboard().type("new");
+
+        page.waitForFunction("expected => bob.editor.view.state.doc.firstChild.textContent === expected",
+                "new" + code.substring(selected));
+    }
+
+    @Test
+    void aCompositionReplacesASelectionThatBeginsAtTheCaretOfAnotherUser() {
+        start("tiptap", "SharedString", "<p>old</p>");
+        selectAtBobsCaret(3);
+
+        EditorPages.compose(page, "に");
+        EditorPages.compose(page, "にほ");
+        EditorPages.commit(page, "日本");
+
+        awaitDocument("paragraph('日本')");
+    }
+
+    private void selectAtBobsCaret(int length) {
+        page.waitForFunction("() => !shown().includes(' but ')");
+        page.evaluate("bob.editor.view.focus()");
+        assertThat(page.locator("#ada .thalweg-caret")).hasCount(1);
+        select(1, 1 + length);
+        assertEquals(1, page.evaluate("ada.editor.view.posAtDOM(document.querySelector('#ada .thalweg-caret'), 0)"));
+    }
+
     @Test
     void theCaretReturnsWithItsText() {
         start("tiptap", "SharedString", "<p>low tide</p>");
