@@ -136,7 +136,9 @@ export class Unsaved {
     #load(): void {
         // What a user is typing in this page moves when its binding ends.
         const inUse = () => (active.has(this) ? [...active].filter((each) => !each.#hidden && each.#typed.size > 0).map((each) => each.#device) : undefined);
-        this.#loaded ||= this.#device?.take(inUse, (value) => this.giveBack(value)) === true;
+        if (!this.#loaded) {
+            this.#loaded = this.#device?.take(inUse, (value) => this.giveBack(value)) === true;
+        }
     }
 
     /* With these, `clearStore` finds them from any tab. Without locks, another window would take them while the user is typing. */
