@@ -7,6 +7,7 @@ import { Field, snapshot } from "./field.js";
 import { type Visit } from "./focus.js";
 import { guard } from "./guards.js";
 import type { BoundField, FieldOptions } from "./options.js";
+import { INVALID } from "./problems.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
 import { isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
@@ -36,6 +37,8 @@ class ValueField extends Field {
     editors: readonly string[] = [];
     error = "";
     #shown = "";
+    /* Whether the latest input was a typo in a number input. Vue empties that control before the user has left it. */
+    #mistyped = false;
     /* Ends the wait for a text that the component has not passed on. */
     #endWait: (() => void) | undefined;
     #waitTimer: ReturnType<typeof setTimeout> | undefined;
@@ -101,6 +104,7 @@ class ValueField extends Field {
     set(value: unknown): void {
         const control = Array.isArray(value) || typeof value === "boolean" ? undefined : typingControl();
         [this.input, this.control] = [value, control];
+        this.#mistyped = control?.type === "number" && control.validity.badInput && (value ?? "") === "";
         // A component need not report its focus.
         guard(activeElement());
         if (control) {
@@ -123,6 +127,9 @@ class ValueField extends Field {
 
     protected override parse(slot: Slot): Parsed | undefined {
         const { input, control } = this;
+        if (this.#mistyped && (input ?? "") === "" && !control?.validity.badInput) {
+            return { problem: INVALID };
+        }
         // An incomplete date or number has the same value as an empty control.
         const incomplete = control?.validity.badInput === true && (input ?? "") === "";
         return input === this.#shown && !incomplete && !(control && isDate(control) && control.value !== input) ? undefined : parseValue(input, control, slot);
@@ -133,7 +140,7 @@ class ValueField extends Field {
     }
 
     protected override showStored(slot: Slot): void {
-        this.#shown = textOf(this.control, slot);
+        [this.#shown, this.#mistyped] = [textOf(this.control, slot), false];
     }
 
     protected override showState(_: boolean, error: string): void {

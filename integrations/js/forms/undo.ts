@@ -43,8 +43,13 @@ export class ControlUndo {
             this.#latest = this.#state();
             this.#steps.redo = isTrusted ? [] : this.#steps.redo;
         }, true);
-        element.addEventListener("focusout", () => (this.#inputType = undefined));
+        // Inputs for numbers and e-mail addresses do not reveal their selection, so whatever can change that ends the step.
+        const endStep = () => (this.#inputType = undefined);
+        ["focusout", "pointerdown"].forEach((type) => element.addEventListener(type, endStep));
         element.addEventListener("keydown", (event) => {
+            if (!event.isComposing && (event.metaKey || event.ctrlKey && !event.altKey || /^(Arrow|Home|End|Page|Enter)/.test(event.key))) {
+                endStep();
+            }
             // The application's own listeners come first.
             if (directionOf(event)) {
                 control.ownerDocument.defaultView?.addEventListener("keydown", (last) => last === event && this.#handle(event), { once: true });
@@ -61,6 +66,11 @@ export class ControlUndo {
         return { value, start, end };
     }
 
+    /* A number input with a typo has an empty value, which a step must not put back. */
+    #isReadable(): boolean {
+        return !this.control.validity.badInput;
+    }
+
     #present(): State {
         if (this.control.value !== this.#latest.value) {
             this.clear();
@@ -71,7 +81,9 @@ export class ControlUndo {
     #record({ inputType, isComposing }: InputEvent): void {
         const present = this.#present();
         const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
-        if (inputType !== this.#inputType || !CONTINUING.test(inputType) || !isAtCaret) {
+        const continues = inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret
+            || inputType === "insertFromDrop" && this.#inputType === "deleteByDrag";
+        if (!continues && this.#isReadable()) {
             this.#steps.undo = [...this.#steps.undo.slice(1 - MAX_STEPS), present];
         }
         this.#inputType = inputType;
@@ -86,9 +98,12 @@ export class ControlUndo {
         const [present, direction] = [this.#present(), directionOf(event)!];
         const steps = isActive(control) && !control.readOnly ? this.#steps[direction] : [];
         // Enter in an input, for example, has begun a step without a change.
-        const [state] = steps.splice(Math.max(0, steps.findLastIndex(({ value }) => value !== present.value)));
-        if (state && state.value !== present.value) {
-            this.#steps[direction === "undo" ? "redo" : "undo"].push(present);
+        const differs = ({ value }: State) => value !== present.value || !this.#isReadable();
+        const [state] = steps.splice(Math.max(0, steps.findLastIndex(differs)));
+        if (state && differs(state)) {
+            if (this.#isReadable()) {
+                this.#steps[direction === "undo" ? "redo" : "undo"].push(present);
+            }
             this.#show(state);
         }
     }

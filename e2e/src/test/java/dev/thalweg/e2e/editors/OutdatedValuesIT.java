@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that the browser could put into a form: those of an earlier visit, and those of its own undo steps. */
@@ -102,6 +103,30 @@ class OutdatedValuesIT extends OrderForms {
         budget.press("Tab");
 
         awaitStored(Order::budget, Optional.of(new BigDecimal("12")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2 Control+a 7 Control+z, 12", "- Backspace Control+z, 1", "0 e Control+z Control+y, 1"})
+    void undoInANumberInput(String keys, String expected) throws IOException {
+        Locator count = control(open("plain", "Ada", Scopes.ALL), "count");
+
+        List.of(("End " + keys).split(" ")).forEach(count::press);
+
+        assertEquals(expected, count.inputValue());
+    }
+
+    @Test
+    void aTypoInANumberInputDoesNotRemoveTheStoredValue() throws IOException {
+        Page ada = open("material", "Ada", Scopes.ALL);
+        Locator budget = ada.getByLabel("Budget");
+        enter(budget, "5");
+        // As Vue's v-model does.
+        budget.evaluate("input => Object.assign(input, { type: 'number', onchange: () => input.value += '' })");
+
+        List.of("End", "-", "Tab").forEach(budget::press);
+
+        assertThat(ada.locator("mat-error")).hasCount(1);
+        awaitStored(Order::budget, Optional.of(new BigDecimal("5")));
     }
 
     @Test
