@@ -18,10 +18,10 @@ export function styleCodeBlocks({ root, dom }: EditorView): void {
     }
 }
 
-/** Call it when a composition starts. That would end after its first letter if it had to replace a selection that begins at a caret. */
+/** Call it when a composition starts. That would end after its first letter if it had to replace a selection that begins with a caret. */
 export function prepareComposition(view: EditorView, cursors: DecorationSet | undefined): void {
-    const { from, empty } = view.state.selection;
-    if (!empty && view.editable && cursors?.find(from, from).some((each) => each.from === each.to)) {
+    const { from, to, empty } = view.state.selection;
+    if (!empty && view.editable && cursors?.find(from, to).some((each) => each.from === each.to)) {
         view.dispatch(view.state.tr.deleteSelection());
     }
 }

@@ -143,10 +143,14 @@ class ProseMirrorIT {
                 "new" + code.substring(selected));
     }
 
-    @Test
-    void aCompositionReplacesASelectionThatBeginsAtTheCaretOfAnotherUser() {
-        start("tiptap", "SharedString", "<p>old</p>");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCompositionReplacesASelectionThatBeginsAtTheCaretOfAnotherUser(boolean all) {
+        start("tiptap", "SharedString", all ? "<p>old</p><p>end</p>" : "<p>old</p>");
         selectAtBobsCaret(3);
+        if (all) {
+            page.keyboard().press("Control+a");
+        }
 
         EditorPages.compose(page, "に");
         EditorPages.compose(page, "にほ");
