@@ -1,6 +1,6 @@
 // The form of FormsIT, without a framework.
 import { bindForm, bindInput } from "thalweg/forms";
-import { clearStore } from "thalweg/full";
+import { clearStore, ThalwegClient } from "thalweg/full";
 import { statusStore, unsentDocuments } from "thalweg/stores";
 import { client, id, newLine } from "./client.ts";
 import { configurations, schema } from "./target/schema.ts";
@@ -42,4 +42,4 @@ status.subscribe(show);
 show();
 const openDraft = () => client.draft(id, schema);
 const openAgain = (options) => client.openExisting(id, schema, options);
-Object.assign(window, { bind, bindForm, bindInput, clearStore, client, container, openAgain, openDraft, statusStore, unsentDocuments });
+Object.assign(window, { bind, bindForm, bindInput, clearStore, client, container, openAgain, openDraft, schema, statusStore, ThalwegClient, unsentDocuments });

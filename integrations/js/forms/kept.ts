@@ -37,6 +37,7 @@ export const hasStore = (container: Container): boolean => typeof Reflect.get(co
 export class KeptValues {
     readonly #id = randomId();
     #prefix: string | undefined;
+    #userId: string | undefined;
     #written = false;
     /* Whether the store was cleared, or another container has taken the record of this closed one. */
     #ended = false;
@@ -53,10 +54,22 @@ export class KeptValues {
         }
     }
 
+    /* Returns the id of the user once the container has connected, and also after it has closed. */
+    #user(): string | undefined {
+        return (this.#userId ??= this.container.disposed ? undefined : this.container.audience.myself()?.id);
+    }
+
+    /** Whether an earlier container may have another user. If it has the same one after all, `take` finds its values. */
+    isForeign(other: KeptValues): boolean {
+        const differ = (read: (each: KeptValues) => unknown) => new Set([read(this), read(other)].filter(Boolean)).size > 1;
+        const isUnknown = !hasStore(this.container) && this.#user() === undefined && other.#user() !== undefined;
+        return isUnknown || differ((each) => each.#user()) || differ(({ container }) => Reflect.get(container, PREFIX));
+    }
+
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
         const stored = hasStore(container);
-        const user = stored || this.#prefix || container.disposed ? undefined : container.audience.myself()?.id;
+        const user = this.#user();
         this.#prefix ??= stored ? Reflect.get(container, PREFIX) as string : user && `thalweg/typed/${JSON.stringify([user, container.id])}/`;
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];

@@ -75,11 +75,14 @@ export class Unsaved {
         setShown(true);
         this.#load();
         return all(
-            on(page?.defaultView, "pagehide", () => {
+            on(page?.defaultView, "pagehide", (event) => {
                 this.#endInterruptions();
                 [...this.#typed].forEach((field) => field.ready && field.commit());
                 setHidden(true);
-                setShown(false);
+                // Otherwise the lock ends with the page, which may still write its record.
+                if ((event as PageTransitionEvent).persisted) {
+                    setShown(false);
+                }
             }),
             on(page?.defaultView, "pageshow", () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
             this.container.on("closed", () => setShown(false)),
@@ -184,9 +187,10 @@ export class Unsaved {
         return () => this.#waiting.delete(value) && changed();
     }
 
-    /* Whether both are for the same document, as a container and its replacement are. */
+    /* Whether both are for the same document and user, as a container and its replacement are. */
     #continues(other: Unsaved): boolean {
-        return other === this || other.container.disposed && this.#device !== undefined && other.#device !== undefined && other.container.id === this.container.id;
+        return other === this || other.container.disposed && this.#device !== undefined && other.#device !== undefined && other.container.id === this.container.id
+            && !this.#device.isForeign(other.#device);
     }
 
     /** Gives a new field the value that was typed for it. */

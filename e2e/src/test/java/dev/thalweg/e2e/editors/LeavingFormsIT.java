@@ -159,6 +159,27 @@ class LeavingFormsIT extends OrderForms {
         assertThat(control(other, "budget")).hasValue("12x");
     }
 
+    @ParameterizedTest
+    @CsvSource({"connect, ''", "store, bob"})
+    void theNextUserOfAPageDoesNotGetATypedValue(String before, String store) throws IOException {
+        String bobs = open("plain", "Bob", Scopes.ALL).url();
+        Page page = open("plain", "Ada", Scopes.ALL);
+        page.evaluate(STEPS, before);
+        type(control(page, "title"), "Secret");
+        page.evaluate(STEPS, "close");
+
+        page.evaluate("""
+                async ([address, store]) => {
+                    const { url, id, token } = Object.fromEntries(new URL(address).searchParams);
+                    const bob = new ThalwegClient({ url, tokenProvider: { fetchToken: () => token } });
+                    bind(await bob.openExisting(id, schema, store ? { store } : {}));
+                }""", List.of(bobs, store));
+
+        assertEquals("Tools", control(page, "title").inputValue());
+        assertThat(page.locator(".thalweg-returned")).hasCount(0);
+        page.waitForFunction("JSON.stringify([localStorage, sessionStorage]).includes('Secret')");
+    }
+
     private static Page otherTab(Page page) {
         Page other = page.context().newPage();
         other.navigate(page.url());
