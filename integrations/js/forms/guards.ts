@@ -9,6 +9,7 @@ const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email",
 const guarded = new WeakMap<Element, ControlUndo | undefined>();
 /* The controls with a hint for autofill, such as "email". */
 const hinted = new Set<WeakRef<Element>>();
+let collected: FinalizationRegistry<WeakRef<Element>> | undefined;
 
 function replaceHints(event: Event): void {
     for (const reference of hinted) {
@@ -26,8 +27,9 @@ function preventRestoring(control: Control): void {
     if (!control.hasAttribute(AUTOCOMPLETE)) {
         control.setAttribute(AUTOCOMPLETE, "off");
     } else if (control.getAttribute(AUTOCOMPLETE) !== "off") {
-        hinted.forEach((reference) => reference.deref() ?? hinted.delete(reference));
-        hinted.add(new WeakRef(control));
+        const reference = new WeakRef(control);
+        hinted.add(reference);
+        (collected ??= new FinalizationRegistry((gone) => hinted.delete(gone))).register(control, reference);
         globalThis.document?.defaultView?.addEventListener("pagehide", replaceHints);
     }
 }
