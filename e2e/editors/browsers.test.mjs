@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from "node:util";
 
 const [driver, page, url] = process.argv.slice(2);
 const [BACKSPACE, TAB, ENTER, CONTROL, END] = "\uE003\uE004\uE006\uE009\uE010";
+const AMOUNT = "#ada [name=amount]";
 const CONTROLS = { tiptap: ".tiptap", quill: ".ql-editor", codemirror: ".cm-content", form: "textarea" };
 
 async function request(path, body, method = "POST") {
@@ -81,6 +82,43 @@ test("a form writes finished values", async () => {
     await until("[bob.fields.get('amount'), bob.fields.get('urgent')]", [125, true]);
 });
 
+test("undo stays in its control, and ends at the value of another user", async () => {
+    await open();
+    await append("ada", "form", `rope${TAB}125${ENTER}`);
+    await until("bob.fields.get('amount')", 125);
+    await evaluate("bob.fields.set('amount', 7)");
+    await until(`document.querySelector("${AMOUNT}").value`, "7");
+    await type(`${END}3`);
+    for (const [key, expected] of [["z", "7"], ["z", "7"], ["z", "7"], ["y", "73"]]) {
+        await control(key);
+        assert.equal(await evaluate(`document.querySelector("${AMOUNT}").value`), expected);
+    }
+    await type(TAB);
+    await until("bob.fields.get('amount')", 73);
+    await bothShow("form", "rope");
+});
+
+test("a typo in a number leaves the stored one, and undo removes it", async () => {
+    await open();
+    await click(AMOUNT);
+    await type(`12${ENTER}`);
+    await until("bob.fields.get('amount')", 12);
+    await type(`-${ENTER}`);
+    assert.equal(await evaluate("ada.fields.get('amount')"), 12);
+    await control("z");
+    await type(`5${TAB}`);
+    await until("bob.fields.get('amount')", 125);
+});
+
+test("keys reach a code block that begins with the caret of another user", async () => {
+    await open();
+    await append("bob", "tiptap", "``` ");
+    await until("document.querySelector('#ada pre .thalweg-caret') !== null");
+    await click("#ada pre");
+    await type("make");
+    await until("['ada', 'bob'].map((user) => users[user].shown().tiptap.trim())", ["make", "make"]);
+});
+
 const disconnect = () => evaluate("Promise.all(ada.connections.map((each) => (each.disconnect(), each.stored())))");
 /* WebKit keeps the page in its back/forward cache, where it must not block the store. */
 const followLink = () => click("#ada a").then(() => until("location.search === '?away' && 'errors' in window"));
@@ -104,6 +142,18 @@ for (const name of Object.keys(CONTROLS)) {
         }
     });
 }
+
+test("a number that is still being typed survives leaving the page", async () => {
+    const id = await open();
+    let typed = "";
+    for (const [i, leave] of Object.values(WAYS).entries()) {
+        await click(AMOUNT);
+        await type(`${END}${i + 1}`);
+        await leave(id);
+        await until("bob.fields.get('amount')", Number(typed += i + 1));
+        await until(`document.querySelector("${AMOUNT}").value`, typed);
+    }
+});
 
 test("the last edit survives in a page that returns after another one has used its store", async () => {
     const id = await open();
