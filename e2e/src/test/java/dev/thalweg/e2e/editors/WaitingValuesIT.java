@@ -211,6 +211,7 @@ class WaitingValuesIT extends OrderForms {
         List.of(ada, bob).forEach(page -> assertThat(control(page, "title")).isDisabled());
         service.client("backend").unlock(id).join();
         assertThat(control(ada, "title")).isFocused();
+        assertThat(control(bob, "title")).isEnabled();
         enter(control(bob, "title"), "New");
         assertThat(ada.getByText("not saved yet")).isVisible();
 
