@@ -14,6 +14,11 @@ test("the id of the document is encoded", async () => {
     assert.equal(await tokens.fetchToken(REQUEST), "http://127.0.0.1:1/app/thalweg/token?document=a%26b");
 });
 
+test("a token does not come from the browser's cache", async () => {
+    const tokens = backendTokens(BASE, { fetch: async (_, { cache }) => Response.json({ token: cache }) });
+    assert.equal(await tokens.fetchToken(REQUEST), "no-store");
+});
+
 test("the backend is not asked for a token without an id", async () => {
     await assert.rejects(backendTokens(BASE, offline).fetchToken({ ...REQUEST, documentId: "" }), { status: 403, retryable: false });
 });
