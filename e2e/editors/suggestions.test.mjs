@@ -131,6 +131,18 @@ test("the drafts of an input method stay behind the text that they replace", asy
     assert.deepEqual(ada.listed(), ["bob -Plum +梅"]);
 });
 
+test("a word whose Latin draft has continued a suggestion belongs to its writer", async (t) => {
+    const { ada, bob, settle } = await open(t);
+    bob.at("Plum|").type("cot");
+    await settle();
+    ada.at("Plumcot|").dom.dispatchEvent(new Event("compositionstart"));
+    const { from } = ada.type("ni").state.selection;
+    ada.edit((tr) => tr.insertText("你", from - 2, from));
+    await settle();
+    assert.deepEqual(bob.listed(), ["bob +cot"]);
+    assertDocument(bob.doc, doc("Soup of the day", "Plumcot你 tart"));
+});
+
 for (const undoAll of [false, true]) {
     test(`a decision can be undone and redone, with undoAll ${undoAll}`, async (t) => {
         const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"], { undoAll });

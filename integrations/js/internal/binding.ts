@@ -15,8 +15,8 @@ import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } 
 const UNDO_PAUSE_MILLIS = 500;
 /* Keyboards on Android compose every word, and a service document receives nothing during a hold. */
 const MAX_HOLD_MILLIS = 5000;
-/* Editors read the composed text from the page shortly after the event. */
-const COMPOSITION_END_MILLIS = 50;
+/** Editors read the composed text from the page shortly after the event. */
+export const COMPOSITION_END_MILLIS = 50;
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
@@ -328,9 +328,10 @@ export class Binding {
      * @param moved whether it inserts what was deleted elsewhere
      */
     apply(edits: readonly Edit[], undoable = true, moved = false): void {
+        const recomposes = this.#composed && (this.#composing || this.#release !== undefined);
         if (undoable) {
             const now = Date.now();
-            if (now - this.#lastEdit > UNDO_PAUSE_MILLIS && !(this.#composed && (this.#composing || this.#release))) {
+            if (now - this.#lastEdit > UNDO_PAUSE_MILLIS && !recomposes) {
                 this.stopCapturing();
             }
             this.#composed = this.#composing;
@@ -342,7 +343,7 @@ export class Binding {
             own = transformEdits(own, others, !this.#striking);
             return remaining;
         });
-        const { stored = own, correction = [] } = this.suggester?.translate(own, moved) ?? {};
+        const { stored = own, correction = [] } = this.suggester?.translate(own, moved, recomposes) ?? {};
         if (correction.length > 0) {
             // It comes before the changes that listeners of the text make.
             this.#delayed.push(correction);

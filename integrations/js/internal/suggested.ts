@@ -47,8 +47,11 @@ export interface Suggester {
     suggesting(): boolean;
     /** Returns how many characters have a tag of a suggestion. */
     sizeOf(id: string): number;
-    /** @param moved whether the edits insert what was deleted elsewhere, with the tags that it had there */
-    translate(edits: readonly Edit[], moved: boolean): Translation;
+    /**
+     * @param moved whether the edits insert what was deleted elsewhere, with the tags that it had there
+     * @param recomposes whether they change the draft of an input method
+     */
+    translate(edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation;
     /** Applies what `translate` has returned. */
     write(stored: readonly Edit[], origin: unknown): void;
     undoManager(): SuggestingUndo;

@@ -4,7 +4,7 @@ import type { Node } from "prosemirror-model";
 import { AllSelection, EditorState, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
 import { Transform, type Step } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
-import { Binding, type BindingOptions } from "../internal/binding.js";
+import { Binding, COMPOSITION_END_MILLIS, type BindingOptions } from "../internal/binding.js";
 import type { Span } from "../internal/blocks.js";
 import { caretElement, selectionColor } from "../internal/cursors.js";
 import { transformPosition } from "../internal/edits.js";
@@ -41,6 +41,8 @@ export class Connection {
     /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
     #passing = false;
     #paste: Paste | undefined;
+    /* The ids of the cursors that are in the way of an input method. */
+    readonly #hidden = new Set<string>();
 
     constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, suggester: Suggester | undefined) {
         const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
@@ -249,21 +251,38 @@ export class Connection {
         }
     }
 
-    #showCursors(): void {
-        const shown = key.getState(this.view.state)?.cursors;
-        if (this.#isCurrent() && !this.binding.composing && (shown !== DecorationSet.empty || this.binding.cursors().length > 0)) {
+    /** Hides the cursors that have some of the shown decorations, until a composition has ended or failed to start. */
+    hideCursors(decorations: readonly Decoration[]): void {
+        if (this.#isCurrent() && decorations.length > 0) {
+            decorations.forEach(({ spec }) => this.#hidden.add((spec as { cursor: string }).cursor));
             this.#dispatch(this.view.state.tr);
         }
     }
 
+    showHiddenCursorsSoon(): void {
+        if (this.#hidden.size > 0) {
+            setTimeout(() => this.attached && this.#showCursors(), COMPOSITION_END_MILLIS);
+        }
+    }
+
+    #showCursors(): void {
+        const shown = key.getState(this.view.state)?.cursors;
+        if (this.#isCurrent() && !this.binding.composing) {
+            this.#hidden.clear();
+            if (shown !== DecorationSet.empty || this.binding.cursors().length > 0) {
+                this.#dispatch(this.view.state.tr);
+            }
+        }
+    }
+
     #decorations(doc: Node): DecorationSet {
-        const decorations = this.binding.cursors().flatMap((cursor) => {
+        const decorations = this.binding.cursors().filter(({ id }) => !this.#hidden.has(id)).flatMap((cursor) => {
             const [anchor, head] = [cursor.anchor, cursor.head].map((offset) => doc.resolve(this.mirror.toEditor(offset)));
             const { from, to, head: caret } = TextSelection.between(anchor!, head!);
             const widget = Decoration.widget(caret, (view) => caretElement(view.dom.ownerDocument, cursor),
-                { key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1, ignoreSelection: true });
+                { cursor: cursor.id, key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1, ignoreSelection: true });
             const style = `background-color: ${selectionColor(cursor)}`;
-            return from < to ? [widget, Decoration.inline(from, to, { class: "thalweg-selection", style })] : [widget];
+            return from < to ? [widget, Decoration.inline(from, to, { class: "thalweg-selection", style }, { cursor: cursor.id })] : [widget];
         });
         return DecorationSet.create(doc, decorations);
     }

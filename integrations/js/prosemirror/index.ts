@@ -16,7 +16,7 @@ import { followDrag, prepareDrop } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
 import { inputProps, isUnwanted } from "./struck.js";
-import { prepareComposition, styleCodeBlocks } from "./widgets.js";
+import { compositionHandlers, styleCodeBlocks } from "./widgets.js";
 import { contentsOf } from "./write.js";
 
 export type { ContentOptions, Removal } from "../internal/safe.js";
@@ -81,10 +81,10 @@ export function collaboration(options: CollaborationOptions): Plugin {
             decorations: (state) => key.getState(state)?.cursors,
             handleDOMEvents: {
                 ...props?.handleDOMEvents,
+                ...compositionHandlers(() => connection),
                 drop(view, event) {
                     return prepareDrop(key.getState(view.state)?.drag, view, event) || props?.handleDOMEvents?.drop?.call(this, view, event);
                 },
-                compositionstart: (view) => prepareComposition(view, key.getState(view.state)?.cursors),
                 beforeinput(view, event) {
                     const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
                     if (command) {

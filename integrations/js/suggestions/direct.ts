@@ -85,7 +85,7 @@ class Replacement {
     }
 
     /** Returns a character of the suggested insertion that it is in. */
-    host(moved: boolean): Span | undefined {
+    host(moved: boolean, recomposes: boolean): Span | undefined {
         const [previous, next] = [this.#previous, this.#next];
         const [before, after] = [insertionOf(previous), insertionOf(next)];
         if (this.#isBetweenBlocks) {
@@ -98,10 +98,13 @@ class Replacement {
             return markOfKind(marker, "insertion") && cellsOf(marker).length > 0 ? previous : undefined;
         }
         const replaced = read(this.text, this.from, this.to);
-        if (replaced.length > 0 && replaced.every(insertionOf)) {
+        const words = this.inserted.map(({ insert }) => insert).join("");
+        // The Latin draft of a Chinese word has only seemed to continue the word before it.
+        const isOwnWord = recomposes && before && !WORD.test(words);
+        if (replaced.length > 0 && replaced.every(insertionOf) && !isOwnWord) {
             return replaced[0];
         }
-        if (before && (after || WORD.test(previous!.insert + this.inserted.map(({ insert }) => insert).join("")))) {
+        if (before && (after || WORD.test(previous!.insert + words))) {
             return previous;
         }
         // Between the struck and the new words of a replacement.
@@ -150,8 +153,9 @@ class Replacement {
  * Returns what to store for direct edits of a text that has suggestions.
  *
  * @param moved whether they insert what was deleted elsewhere, with the tags that it had there
+ * @param recomposes whether they change the draft of an input method
  */
-export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean): Translation {
+export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation {
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
     const kept: Kept[] = [];
@@ -162,7 +166,7 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
             inserted.push(edit);
         } else if ("retain" in edit && inserted.length > 0) {
             const replacement = new Replacement(text, from, to, inserted);
-            const host = replacement.host(moved);
+            const host = replacement.host(moved, recomposes);
             const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
             kept.push(...replacement.keptDelimiters("deletion"), ...(moved ? replacement.keptDelimiters("insertion") : []));
             let ofCell: Attributes = {};

@@ -96,8 +96,8 @@ export class Suggestions {
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             suggesting: () => this.suggesting,
             sizeOf: (id) => this.#runs.sizeOf(id),
-            translate: (edits, moved) => (this.suggesting ? translate(this.#text, edits, this.#user!)
-                : this.#runs.isEmpty ? { stored: edits, correction: [] } : direct(this.#text, edits, moved)),
+            translate: (edits, moved, recomposes) => (this.suggesting ? translate(this.#text, edits, this.#user!)
+                : this.#runs.isEmpty ? { stored: edits, correction: [] } : direct(this.#text, edits, moved, recomposes)),
             write: (stored, origin) => (this.suggesting ? this.#writeSuggested(stored, origin) : this.#text.apply(stored, { origin })),
             undoManager: () => this.#history(),
             editors: this.#editors,

@@ -159,6 +159,28 @@ class ProseMirrorIT {
         awaitDocument("paragraph('日本')");
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, true", "7, true", "7, false"})
+    void aCompositionReplacesALineBesideTheCaretOfAnotherUser(int caret, boolean key) {
+        start("tiptap", "SharedString", "<p>ab<br>old<br>cd</p>");
+        page.waitForFunction("() => !shown().includes(' but ')");
+        page.evaluate("caret => void bob.editor.chain().focus().setTextSelection(caret).run()", caret);
+        page.waitForFunction("""
+                caret => [...document.querySelectorAll('#ada .thalweg-caret')]
+                    .some((each) => ada.editor.view.posAtDOM(each, 0) === caret)""", caret);
+        select(4, 7);
+
+        if (key) {
+            EditorPages.pressProcessKey(page);
+        }
+        EditorPages.compose(page, "n");
+        EditorPages.compose(page, "ni");
+        EditorPages.commit(page, "你");
+
+        page.waitForFunction("bob.editor.view.state.doc.textContent === 'ab你cd'");
+        assertThat(page.locator("#ada .thalweg-caret")).hasCount(1);
+    }
+
     private void selectAtBobsCaret(int length) {
         page.waitForFunction("() => !shown().includes(' but ')");
         page.evaluate("bob.editor.view.focus()");

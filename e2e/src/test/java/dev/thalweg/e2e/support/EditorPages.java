@@ -41,6 +41,17 @@ public final class EditorPages {
         session.detach();
     }
 
+    /** Presses a key that an input method takes, as keyboards do before each draft. */
+    public static void pressProcessKey(Page page) {
+        JsonObject parameters = new JsonObject();
+        parameters.addProperty("type", "rawKeyDown");
+        parameters.addProperty("key", "Process");
+        parameters.addProperty("windowsVirtualKeyCode", 229);
+        CDPSession session = page.context().newCDPSession(page);
+        session.send("Input.dispatchKeyEvent", parameters);
+        session.detach();
+    }
+
     /** Replaces the draft of an input method by the final text. */
     public static void commit(Page page, String text) {
         page.keyboard().insertText(text);
