@@ -216,7 +216,7 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
 
 /**
  * Deletes all documents of a store, of both kinds, and closes them in all tabs. Rejects with the status 409, and deletes
- * nothing, while the store has unsent edits.
+ * nothing, while the store has unsent edits. In browsers, the drafts of a client with this store count as its documents.
  *
  * @param store see {@link OpenOptions.store}
  * @param options with `force`, unsent edits are deleted, too

@@ -7,6 +7,9 @@ import type { Field, Interrupted } from "./field.js";
 import { hasStore, KeptValues, type Kept } from "./kept.js";
 import { UNFINISHED } from "./problems.js";
 
+/* The function by which a draft keeps the store of its client from being cleared. */
+const EDITED = Symbol.for("thalweg.stores");
+
 export const isDraft = (container: Container): boolean => "merge" in container;
 
 function on(target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown): Unsubscribe {
@@ -85,7 +88,7 @@ export class Unsaved {
                 }
             }),
             on(page?.defaultView, "pageshow", () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
-            this.container.on("closed", () => setShown(false)),
+            this.container.on("closed", () => (this.#keep(), setShown(false))),
             on(page, "visibilitychange", () => setHidden(page?.visibilityState === "hidden")),
             this.container.audience.on("*", () => this.#load()),
             this.container.on("connected", () => this.#load()),
@@ -144,9 +147,12 @@ export class Unsaved {
         }
     }
 
-    /* With these, `clearStore` finds them from any tab. Without locks, another window would take them while the user is typing. */
+    /*
+     * With these, `clearStore` finds them from any tab. Without locks, another window would take them while the user is typing.
+     * A logout clears the storage after closing, and nothing may be written later.
+     */
     get #keepsTyped(): boolean {
-        return this.#hidden || this.#device?.locks !== undefined;
+        return this.#hidden || this.#device?.locks !== undefined || this.container.connectionState === "closed";
     }
 
     #keep(): void {
@@ -156,6 +162,9 @@ export class Unsaved {
 
     #publish(): void {
         const unsaved = this.#typed.size + this.#waiting.size > 0 || [...interrupted.values()].some(({ owner }) => owner === this);
+        if (unsaved && isDraft(this.container)) {
+            (Reflect.get(this.container, EDITED) as (() => void) | undefined)?.();
+        }
         typedValuesOf(this.container).set(unsaved, this.#list);
     }
 

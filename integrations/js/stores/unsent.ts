@@ -38,9 +38,15 @@ function storageKeys(prefix: string): string[] {
     }
 }
 
-/** Returns the document of a stream, or of a key in the local storage. */
+async function editedDrafts(prefix: string): Promise<string[]> {
+    // Insecure origins have no locks, and a browser can refuse to use them.
+    const { held = [] } = await (navigator as Partial<Navigator>).locks?.query().catch(() => undefined) ?? {};
+    return held.flatMap(({ name = "" }) => (name.startsWith(`${prefix}draft/`) ? [name.slice(prefix.length)] : []));
+}
+
+/** Returns the document of a stream, of a key in the local storage, or of the lock of a draft. */
 function documentOf(name: string, returned: boolean): UnsentDocument {
-    const [kind = "", tenant = "", id = ""] = name.replace(/^(stored\/\w+|typed)\//, "").split("/").map(decodeURIComponent);
+    const [kind = "", tenant = "", id = ""] = name.replace(/^(stored\/\w+|typed|draft)\//, "").split("/").map(decodeURIComponent);
     return {
         kind: kind === "returned" ? "doc" : kind,
         tenant,
@@ -78,10 +84,11 @@ class UnsentWork {
         // The earliest format of texts has the streams text/NAME/REPLICA, whereas the key of an open text has its tenant.
         const streams = (await this.#listStreams(store)).split("\n").filter(Boolean)
             .map((name) => (name.startsWith("text/") && !name.startsWith(own) ? own + name.slice("text/".length) : name));
+        const prefix = `thalweg/${store.length}/${store}/`;
         // Listing has moved the last edits of service documents to their streams.
-        const keys = storageKeys(`thalweg/${store.length}/${store}/`).filter((key) => !key.startsWith("stored/"));
+        const keys = storageKeys(prefix).filter((key) => !key.startsWith("stored/"));
         const all = new Map<string, { document: UnsentDocument; names: string[] }>();
-        for (const name of [...streams, ...keys]) {
+        for (const name of [...streams, ...keys, ...await editedDrafts(prefix)]) {
             const key = keyOf(documentOf(name, false));
             const known = all.get(key);
             all.set(key, { document: documentOf(name, known?.document.returned ?? false), names: [...known?.names ?? [], name] });
@@ -124,8 +131,8 @@ class UnsentWork {
 }
 
 /**
- * Lists the documents of a browser's store that have unsent edits or returned work, without opening them and without a network.
- * These are the documents because of which `clearStore` fails.
+ * Lists the documents of a browser's store that have unsent edits, returned work or an edited draft, without opening them and
+ * without a network. These are the documents because of which `clearStore` fails.
  */
 export async function unsentDocuments(client: ThalwegClient, options: UnsentOptions = {}): Promise<UnsentDocument[]> {
     return [...(await new UnsentWork(client, options.store).list()).values()].map(({ document }) => document);

@@ -60,10 +60,15 @@ final class DatabaseStore extends DeviceStore {
         void accept(JSObject release);
     }
 
+    @JSFunctor
+    private interface Found extends JSObject {
+        void accept(@Nullable String name);
+    }
+
     private DatabaseStore(BrowserJournal database, String name) {
         super(database, name, new BrowserIds(), OPEN.computeIfAbsent(name, any -> new ArrayList<>()));
         this.database = database;
-        prefix = "thalweg/" + name.length() + "/" + name + "/";
+        prefix = prefix(name);
         channel = new BrowserChannel(prefix, key -> {
             if (text != null && key.isEmpty()) {
                 text.cleared();
@@ -89,6 +94,11 @@ final class DatabaseStore extends DeviceStore {
             }
         });
         repeatAppends();
+    }
+
+    /** Returns the start of a store's keys in the local storage, and of the names of its locks. */
+    static String prefix(String name) {
+        return "thalweg/" + name.length() + "/" + name + "/";
     }
 
     /** Connects to a database, which is created if it does not exist. */
@@ -270,9 +280,21 @@ final class DatabaseStore extends DeviceStore {
         if (force) {
             clear.succeeded(true);
         } else {
-            requireSent(clear);
+            findLock(prefix + JsDraft.LOCK, draft -> {
+                if (draft == null) {
+                    requireSent(clear);
+                } else {
+                    outcome.failed(unsent(draft));
+                }
+            });
         }
     }
+
+    @JSBody(params = {"prefix", "found"}, script = """
+            new Promise(function(resolve) { resolve(navigator.locks.query()); }).then(function(locks) {
+              return locks.held.find(function(lock) { return lock.name.startsWith(prefix); }).name;
+            }).then(found, function() { found(null); });""")
+    private static native void findLock(String prefix, Found found);
 
     /** Closes the connection after the current writes. */
     void close() {

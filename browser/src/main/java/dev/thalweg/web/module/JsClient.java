@@ -295,6 +295,9 @@ public final class JsClient {
             Outcome<Mergeable> copied = Outcome.then(outcome, copy -> {
                 JsDraft made = new JsDraft(copy, platform, opening.schema.typed());
                 opened.accept(made);
+                if (defaultStore != null) {
+                    made.endWith(defaultStore, DocumentUrl.of(Js.text(id, "id"), endpoint));
+                }
                 outcome.succeeded(made.recordingEdits(opening.undoAll));
             });
             JSObject point = Js.member(options, POINT);

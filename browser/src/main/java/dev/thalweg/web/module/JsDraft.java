@@ -1,11 +1,13 @@
 package dev.thalweg.web.module;
 
 import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ import org.teavm.jso.core.JSPromise;
 /** The JavaScript class {@code Draft}: a private copy of a document. */
 @JSClass(name = "Draft")
 public final class JsDraft extends JsContainer {
+    /** The start of the names of the locks that edited drafts hold, after the prefix of their store. */
+    static final String LOCK = "draft/";
+
     private final Mergeable copy;
     private final Timers timers;
     /* The calls of close() that wait for the end of a merge. */
@@ -28,6 +33,26 @@ public final class JsDraft extends JsContainer {
         this.copy = copy;
         timers = platform.timers();
     }
+
+    /** Closes the draft when a browser's store is cleared. Once the draft is edited, clearing needs {@code force}. */
+    void endWith(String store, DocumentUrl url) {
+        if (TextStore.hasDatabases()) {
+            String prefix = DatabaseStore.prefix(store);
+            endWith(this, prefix, prefix + LOCK + DeviceStore.key("doc", url.endpoint().tenant(), url.documentId()));
+        }
+    }
+
+    /* Forms call the function under the symbol for a value that they have not written yet. */
+    @JSBody(params = {"draft", "prefix", "name"}, script = """
+            var held, channel = new BroadcastChannel(prefix);
+            var closed = new Promise(function(resolve) { draft.on('closed', resolve); });
+            closed.then(function() { channel.close(); });
+            channel.onmessage = function(event) { if (!event.data) draft.close(); };
+            draft.on('dirty', draft[Symbol.for('thalweg.stores')] = function() {
+              held = held || navigator.locks &&
+                navigator.locks.request(name, { mode: 'shared' }, function() { return closed; }).catch(function() {});
+            });""")
+    private static native void endWith(Object draft, String prefix, String name);
 
     @JSExport
     public JSPromise<Object> merge() {

@@ -25,6 +25,11 @@ class LeavingFormsIT extends OrderForms {
                     disconnect: () => container.disconnect(),
                     connect: () => (container.connect(), container.synced()),
                     draft: async () => bind(window.edited = await openDraft()),
+                    storeDraft: async () => {
+                        const { url, id, token } = Object.fromEntries(new URLSearchParams(location.search));
+                        const own = new ThalwegClient({ url, tokenProvider: { fetchToken: () => token }, store: "orders" });
+                        bind(window.edited = await own.draft(id, schema));
+                    },
                     store: async () => bind(window.edited = await openAgain({ store: "orders" })),
                     reopen: async () => {
                         bind(window.edited = await openAgain());
@@ -116,6 +121,53 @@ class LeavingFormsIT extends OrderForms {
         ada.reload();
 
         assertEquals(List.of(), ada.evaluate("Object.values(localStorage)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"title, false", "notes, false", "notes, true"})
+    void anEditedDraftKeepsTheStoreOfItsClientFromBeingCleared(String field, boolean elsewhere) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page clearing = elsewhere ? otherTab(ada) : ada;
+        ada.evaluate(STEPS, "storeDraft");
+        type(control(ada, field), "Secret");
+        await().pollInSameThread().untilAsserted(() -> assertEquals(List.of(id), clearing.evaluate(
+                "async () => (await unsentDocuments(client, { store: 'orders' })).map(({ id }) => id)")));
+
+        assertEquals(409, clearing.evaluate("clearStore('orders').catch((error) => error.status)"));
+        assertThat(control(ada, field)).isEditable();
+
+        clearing.evaluate("clearStore('orders', { force: true })");
+        assertThat(control(ada, field)).not().isEditable();
+        assertEquals("refused", ada.evaluate("edited.merge().catch(() => 'refused')"));
+        awaitStored(Order::title, "Tools");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unedited", "merge", "close"})
+    void otherDraftsLetAStoreBeCleared(String step) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.evaluate(STEPS, "storeDraft");
+        if (!step.equals("unedited")) {
+            enter(control(ada, "title"), "Spades");
+        }
+
+        ada.evaluate("async (step) => (await edited[step]?.(), clearStore('orders'))", step);
+
+        ada.waitForFunction("edited.disposed");
+    }
+
+    @Test
+    void theStorageOfATabStaysEmptyAfterALogout() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.onDialog(Dialog::accept);
+        enter(control(ada, "budget"), "12x");
+
+        ada.evaluate("async () => (await container.close(), sessionStorage.clear())");
+        ada.reload();
+
+        assertThat(ada.locator("#status")).hasText("connected");
+        assertEquals("", control(ada, "budget").inputValue());
+        assertEquals(0, ada.evaluate("sessionStorage.length"));
     }
 
     @Test
