@@ -33,11 +33,9 @@ export class ControlField extends Field {
     #control: Control;
     /* Whether the keyboard has caused the next `change` of a date. */
     #byKey = false;
-    /* The text of the controls when they last showed the stored value. */
-    #shown: string | undefined;
     /*
-     * The choices that there were then. A click checks a control before `change` reports that, and a framework can render in
-     * between. So choices are shown again only if they or the value differ.
+     * The choices when the controls last showed the stored value. A click checks a control before `change` reports that, and a
+     * framework can render in between. So choices are shown again only if they or the value differ.
      */
     #choices: readonly unknown[] | undefined;
     #message = "";
@@ -124,7 +122,7 @@ export class ControlField extends Field {
                 return this.choose((slot) => parse(this.controls, control, slot));
             }
             // Scripts and autofill may send no `input` before.
-            if (!this.typed && control.value !== this.#shown) {
+            if (!this.typed && control.value !== this.shown) {
                 typed();
             }
             // Browsers also send this event when the control is moved or the window loses the focus. The visit tells these apart.
@@ -184,7 +182,7 @@ export class ControlField extends Field {
 
     protected override parse(slot: Slot): Parsed | undefined {
         const control = this.#control;
-        return !isChoice(control) && control.value === this.#shown && !control.validity.badInput ? undefined : parse(this.controls, control, slot);
+        return !isChoice(control) && control.value === this.shown && !control.validity.badInput ? undefined : parse(this.controls, control, slot);
     }
 
     /** Returns the string that a value is or refers to; null if it is a handle of something else, or of nothing yet. */
@@ -236,7 +234,7 @@ export class ControlField extends Field {
         const sameChoices = () => choiceStates(controls).length === this.#choices?.length && choiceStates(controls).every((each, i) => each === this.#choices![i]);
         if (!this.#text && (changed || !isChoice(controls[0]!) || !sameChoices())) {
             show(controls, slot);
-            [this.#shown, this.#choices, this.#byKey] = [this.#control.value, choiceStates(controls), false];
+            [this.shown, this.#choices, this.#byKey] = [this.#control.value, choiceStates(controls), false];
         }
     }
 

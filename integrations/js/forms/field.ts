@@ -2,7 +2,7 @@ import { isActive, refocus } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
 import { Visit } from "./focus.js";
-import { forgetSteps } from "./guards.js";
+import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
@@ -55,6 +55,8 @@ export abstract class Field {
     #visit: Visit | undefined;
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
+    /** The text of the controls when they last showed the stored value. */
+    protected shown: string | undefined;
 
     constructor(readonly scope: Scope, readonly name: string) {}
 
@@ -112,6 +114,20 @@ export abstract class Field {
         return part === undefined ? [path] : this.string === source.structure ? [path, part] : [path, `${part}.${path}`];
     }
 
+    /** The control in which the user was last, if it shows a text that its value lacks: a typo in a number, or part of a date. */
+    protected get unreadable(): HTMLInputElement | undefined {
+        const control = this.element as Partial<HTMLInputElement> | undefined;
+        return control?.validity?.badInput ? control as HTMLInputElement : undefined;
+    }
+
+    /* Frameworks see no difference between that text and an empty value, so it would stay for the next record or user. */
+    #clearUnreadable(): void {
+        const control = this.unreadable;
+        if (control) {
+            control.value = "";
+        }
+    }
+
     protected slot(): Slot | undefined {
         return this.scope.source.slot(this.name);
     }
@@ -157,6 +173,9 @@ export abstract class Field {
         if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
+            if (this.#typed) {
+                undoOf(target as Element)?.discarding();
+            }
             this.discard();
         }
     }
@@ -200,10 +219,14 @@ export abstract class Field {
             this.#keepApart(slot, changed, value);
         }
         this.#stored = value;
+        if (changed && this.#typed && !this.#isStored()) {
+            // An earlier step would replace a value that the user has never seen.
+            undoOf(this.element)?.forget(this.shown);
+        }
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
         if (changed && this.#refused && this.#isStored()) {
             [this.#typed, this.#problem, this.#refused] = [false, undefined, false];
-        } else if (changed && this.#refused && !waits && !this.focused) {
+        } else if (changed && this.#refused && !waits && !this.focused && !this.unreadable) {
             const text = this.#own ?? this.text;
             [this.#typed, this.#problem, this.#refused, this.#own] = [false, undefined, false, undefined];
             this.scope.page.unsaved.giveBack({ name: this.name, text });
@@ -356,6 +379,7 @@ export abstract class Field {
     /** Drops what the user has typed. */
     discard(): void {
         this.#own = undefined;
+        this.#clearUnreadable();
         this.#set(false, undefined);
         this.refresh();
     }
@@ -447,10 +471,13 @@ export abstract class Field {
             const element = this.focused || !this.#enabled || isActive(this.element) ? this.element : undefined;
             const problem = this.#refused && this.#problem !== BLOCKED ? this.#problem : undefined;
             const valid = slot && parsed && "value" in parsed && !problem && this.#enabled;
-            scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen: this.#seen },
-                () => valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value)));
+            scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen: this.#seen }, () => {
+                this.#clearUnreadable();
+                return valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value));
+            });
         }
-        forgetSteps(this.element);
+        // The next binding can be for another record.
+        undoOf(this.element)?.forget();
         this.#visit?.end();
         [this.#visit, this.#enabled] = [undefined, true];
         scope.page.remove(this);

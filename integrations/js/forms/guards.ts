@@ -43,5 +43,4 @@ export function guard(element: Element | undefined): void {
     }
 }
 
-/** Call it when the binding of a control ends, because the next one can be for another record. */
-export const forgetSteps = (element: Element | undefined): void => element && guarded.get(element)?.clear();
+export const undoOf = (element: Element | undefined): ControlUndo | undefined => element && guarded.get(element);

@@ -36,7 +36,7 @@ class ValueField extends Field {
     control: Control | undefined;
     editors: readonly string[] = [];
     error = "";
-    #shown = "";
+    protected override shown = "";
     /* Whether the latest input was a typo in a number input. Vue empties that control before the user has left it. */
     #mistyped = false;
     /* Ends the wait for a text that the component has not passed on. */
@@ -96,6 +96,24 @@ class ValueField extends Field {
         previous?.();
     }
 
+    /* An incomplete date in an empty control causes no `input`. */
+    #noteUnreadable(): void {
+        if (this.unreadable && !this.typed) {
+            [this.input, this.control] = ["", this.unreadable];
+            this.type();
+        }
+    }
+
+    protected override leave(): void {
+        this.#noteUnreadable();
+        super.leave();
+    }
+
+    override close(): void {
+        this.#noteUnreadable();
+        super.close();
+    }
+
     override discard(): void {
         super.discard();
         this.#waitFor("");
@@ -126,13 +144,13 @@ class ValueField extends Field {
     }
 
     protected override parse(slot: Slot): Parsed | undefined {
-        const { input, control } = this;
+        const { input, control = this.unreadable } = this;
         if (this.#mistyped && (input ?? "") === "" && !control?.validity.badInput) {
             return { problem: INVALID };
         }
         // An incomplete date or number has the same value as an empty control.
         const incomplete = control?.validity.badInput === true && (input ?? "") === "";
-        return input === this.#shown && !incomplete && !(control && isDate(control) && control.value !== input) ? undefined : parseValue(input, control, slot);
+        return input === this.shown && !incomplete && !(control && isDate(control) && control.value !== input) ? undefined : parseValue(input, control, slot);
     }
 
     protected override accepts(slot: Slot | undefined): boolean {
@@ -140,7 +158,7 @@ class ValueField extends Field {
     }
 
     protected override showStored(slot: Slot): void {
-        [this.#shown, this.#mistyped] = [textOf(this.control, slot), false];
+        [this.shown, this.#mistyped] = [textOf(this.control, slot), false];
     }
 
     protected override showState(_: boolean, error: string): void {

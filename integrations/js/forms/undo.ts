@@ -34,14 +34,20 @@ export class ControlUndo {
     #latest: State;
     /* That of the step which is still open. */
     #inputType: string | undefined;
+    /* Whether a number input may show a decimal point that its value lacks, as in "12." */
+    #hidesPoint = false;
+    /* What the user has discarded, until the next step. A framework replaces it only when it renders. */
+    #discarded: State | undefined;
 
     constructor(private readonly control: TextElement) {
         this.#latest = this.#state();
         const element: HTMLElement = control;
         element.addEventListener("beforeinput", (event) => (directionOf(event) ? this.#handle(event) : this.#record(event)));
-        element.addEventListener("input", ({ isTrusted }) => {
+        element.addEventListener("input", (event) => {
+            const hadPoint = this.#hidesPoint || /\D/.test(this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""));
+            this.#hidesPoint = event.isTrusted && control.type === "number" && hadPoint && /^-?\d+$/.test(control.value);
             this.#latest = this.#state();
-            this.#steps.redo = isTrusted ? [] : this.#steps.redo;
+            this.#steps.redo = event.isTrusted ? [] : this.#steps.redo;
         }, true);
         // Inputs for numbers and e-mail addresses do not reveal their selection, so whatever can change that ends the step.
         const endStep = () => (this.#inputType = undefined);
@@ -57,8 +63,24 @@ export class ControlUndo {
         });
     }
 
-    clear(): void {
-        [this.#steps, this.#latest, this.#inputType] = [{ undo: [], redo: [] }, this.#state(), undefined];
+    /** Lets undo bring back the present text after a script has replaced it. */
+    discarding(): void {
+        this.#discarded = this.#isReadable() ? this.#state() : undefined;
+    }
+
+    /** Forgets the steps before the latest one with a value, or else all. */
+    forget(before?: string): void {
+        if (before === undefined) {
+            this.#discarded = undefined;
+            this.#clear();
+        } else {
+            const index = this.#steps.undo.findLastIndex(({ value }) => value === before);
+            this.#steps.undo = index < 0 ? [] : this.#steps.undo.slice(index);
+        }
+    }
+
+    #clear(): void {
+        [this.#steps, this.#latest, this.#inputType, this.#hidesPoint] = [{ undo: [], redo: [] }, this.#state(), undefined, false];
     }
 
     #state(): State {
@@ -73,8 +95,10 @@ export class ControlUndo {
 
     #present(): State {
         if (this.control.value !== this.#latest.value) {
-            this.clear();
+            this.#clear();
+            this.#steps.undo = this.#discarded ? [this.#discarded] : [];
         }
+        this.#discarded = undefined;
         return this.#state();
     }
 
@@ -83,7 +107,7 @@ export class ControlUndo {
         const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
         const continues = inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret
             || inputType === "insertFromDrop" && this.#inputType === "deleteByDrag";
-        if (!continues && this.#isReadable()) {
+        if (!continues && this.#isReadable() && !this.#hidesPoint) {
             this.#steps.undo = [...this.#steps.undo.slice(1 - MAX_STEPS), present];
         }
         this.#inputType = inputType;
@@ -98,7 +122,7 @@ export class ControlUndo {
         const [present, direction] = [this.#present(), directionOf(event)!];
         const steps = isActive(control) && !control.readOnly ? this.#steps[direction] : [];
         // Enter in an input, for example, has begun a step without a change.
-        const differs = ({ value }: State) => value !== present.value || !this.#isReadable();
+        const differs = ({ value }: State) => value !== present.value || !this.#isReadable() || this.#hidesPoint;
         const [state] = steps.splice(Math.max(0, steps.findLastIndex(differs)));
         if (state && differs(state)) {
             if (this.#isReadable()) {
@@ -110,8 +134,11 @@ export class ControlUndo {
 
     #show({ value, start, end }: State): void {
         const { control } = this;
-        // React ignores a value that is set through the element's own property.
-        Reflect.set(Object.getPrototypeOf(control) as object, "value", value, control);
+        // An equal value would put the caret of a number input at its start.
+        for (const each of value === control.value ? ["", value] : [value]) {
+            // React ignores a value that is set through the element's own property.
+            Reflect.set(Object.getPrototypeOf(control) as object, "value", each, control);
+        }
         if (start !== null) {
             control.setSelectionRange(start, end);
         }

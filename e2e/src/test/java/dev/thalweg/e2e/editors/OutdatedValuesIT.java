@@ -115,6 +115,51 @@ class OutdatedValuesIT extends OrderForms {
         assertEquals(expected, count.inputValue());
     }
 
+    /** The value of a number input is 12 while it shows "12.", so no step can go back to that. */
+    @ParameterizedTest
+    @CsvSource({". 5 Enter Backspace 7 Control+z 8, 12.58", "Enter . Control+z 8, 128",
+        ". 5 Enter 7 Control+z 8, 12.58"})
+    void undoDoesNotDropADecimalPoint(String keys, String expected) throws IOException {
+        Locator budget = control(open("plain", "Ada", Scopes.ALL), "budget");
+        budget.evaluate("input => Object.assign(input, { type: 'number', step: 'any' })");
+
+        List.of(("1 2 " + keys + " Tab").split(" ")).forEach(budget::press);
+
+        awaitStored(Order::budget, Optional.of(new BigDecimal(expected)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react", "material"})
+    void undoDoesNotReplaceAValueThatArrivedDuringTheTyping(String page) throws IOException {
+        Page ada = open(page, "Ada", Scopes.ALL);
+        Locator budget = ada.getByLabel("Budget");
+        List.of("1", "2", "Enter", "3").forEach(budget::press);
+        awaitStored(Order::budget, Optional.of(new BigDecimal("12")));
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        enter(control(bob, "budget"), "40");
+        // It arrives after the budget.
+        control(bob, "urgent").check();
+        assertThat(ada.getByLabel("Urgent")).isChecked();
+
+        List.of("Control+z", "Control+z", "Control+z").forEach(budget::press);
+        assertEquals("12", budget.inputValue());
+        budget.press("Tab");
+
+        assertThat(budget).hasValue("40");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "react", "material"})
+    void undoBringsBackWhatEscapeHasDiscarded(String page) throws IOException {
+        Locator budget = open(page, "Ada", Scopes.ALL).getByLabel("Budget");
+        List.of("7", "5", "Escape").forEach(budget::press);
+        assertThat(budget).hasValue("");
+
+        List.of("Control+z", "Tab").forEach(budget::press);
+
+        awaitStored(Order::budget, Optional.of(new BigDecimal("75")));
+    }
+
     @Test
     void aTypoInANumberInputDoesNotRemoveTheStoredValue() throws IOException {
         Page ada = open("material", "Ada", Scopes.ALL);
@@ -127,6 +172,38 @@ class OutdatedValuesIT extends OrderForms {
 
         assertThat(ada.locator("mat-error")).hasCount(1);
         awaitStored(Order::budget, Optional.of(new BigDecimal("5")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"number, Escape", "number, Next", "date, Escape", "date, Next"})
+    void aTextThatTheBrowserCannotReadEndsWithItsField(String type, String end) throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        Locator input = control(ada, type);
+        input.pressSequentially(type.equals("date") ? "0304" : "47-11");
+        input.blur();
+        assertThat(input).hasAttribute("aria-invalid", "true");
+
+        if (end.equals("Next")) {
+            ada.getByText(end).click();
+        } else {
+            input.press(end);
+        }
+
+        assertThat(ada.locator("#status")).hasText("connected");
+        assertEquals(false, input.evaluate("input => input.validity.badInput"));
+    }
+
+    @Test
+    void aTypoInANumberStaysWhenAnotherUserWritesTheField() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        List.of("End", "-", "5", "Tab").forEach(control(ada, "count")::press);
+
+        enter(control(open("plain", "Bob", Scopes.ALL), "count"), "4");
+        ada.waitForFunction("order.lines[0].count === 4");
+
+        assertThat(control(ada, "count")).hasAttribute("aria-invalid", "true");
+        List.of("End", "Backspace", "Backspace", "7").forEach(control(ada, "count")::press);
+        assertEquals("17", control(ada, "count").inputValue());
     }
 
     @Test
