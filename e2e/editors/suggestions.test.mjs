@@ -143,6 +143,43 @@ test("a word whose Latin draft has continued a suggestion belongs to its writer"
     assertDocument(bob.doc, doc("Soup of the day", "Plumcot你 tart"));
 });
 
+test("an author's undo withdraws a whole replacement whose acceptance was undone", async (t) => {
+    const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"]);
+    reviewer.at("|Plum|").type("Pear");
+    await settle();
+    ada.suggestions.acceptAll();
+    await settle();
+    ada.run(undo);
+    await settle();
+    reviewer.run(undo);
+    await settle();
+    assert.deepEqual(ada.listed(), []);
+    assertDocument(ada.doc, MENU);
+    reviewer.run(redo);
+    await settle();
+    assert.deepEqual(ada.listed(), ["reviewer -Plum +Pear"]);
+});
+
+test("each step withdraws its own part of a deletion whose acceptance was undone", async (t) => {
+    const { editors: [ada, reviewer], settle } = await openSuggested(t, ["ada", "reviewer"], doc("A zoo"));
+    const now = t.mock.method(Date, "now");
+    for (const [i, letter] of ["zo|o|", "z|o|o", "|z|oo"].entries()) {
+        const time = Date.now() + 1000 * (i + 1);
+        now.mock.mockImplementation(() => time);
+        reviewer.at(letter).edit((tr) => tr.deleteSelection());
+    }
+    await settle();
+    ada.suggestions.acceptAll();
+    await settle();
+    ada.run(undo);
+    await settle();
+    for (const listed of [["reviewer -oo"], ["reviewer -o"], []]) {
+        reviewer.run(undo);
+        await settle();
+        assert.deepEqual(ada.listed(), listed);
+    }
+});
+
 for (const undoAll of [false, true]) {
     test(`a decision can be undone and redone, with undoAll ${undoAll}`, async (t) => {
         const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"], { undoAll });

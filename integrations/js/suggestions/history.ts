@@ -7,7 +7,7 @@ import { sameJson } from "../internal/json.js";
 import type { SuggestingUndo, Translation } from "../internal/suggested.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { isStruck, markOfKind } from "./inherited.js";
-import { DELETION, valueOf, withChanges } from "./tags.js";
+import { DELETION, marksOf, valueOf, withChanges } from "./tags.js";
 
 const MAX_STEPS = 100;
 
@@ -92,17 +92,35 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
     return result;
 }
 
-/** Returns edits as they apply after a change that stays. */
-function after(edits: readonly Reversal[], change: readonly Edit[]): Reversal[] {
-    const [result, own, other] = [[] as Reversal[], new Reader(edits), new Reader(change)];
+/* Returns the key of a deletion if an insertion has its lost characters, as when its acceptance is undone. */
+function returningDeletion(edit: Reversal, inserted: Span): string | undefined {
+    const lost = "lost" in edit ? edit.lost : undefined;
+    return lost && inserted.insert.includes(lost.insert) ? marksOf(lost.attributes).find(({ kind, key, tag }) =>
+        kind === "deletion" && marksOf(inserted.attributes).some((each) => each.key === key && each.tag.id === tag.id))?.key : undefined;
+}
+
+/** Returns edits as they apply after a change that stays, and that change without the deletions that these edits withdraw. */
+function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[], Edit[]] {
+    const [result, rest, own, other] = [[] as Reversal[], [] as Edit[], new Reader(edits), new Reader(change)];
+    const pass = (length?: number) => rest[rest.push(other.take(length)) - 1]!;
     while (!own.done) {
         if ("insert" in other.next) {
-            append(result, { retain: sizeOf(other.take()) });
+            const coming = other.next.insert.slice(other.next.insert.length - other.rest);
+            const key = returningDeletion(own.next, { ...other.next, insert: coming });
+            const { lost } = own.next as { lost: Span };
+            if (key === undefined || !coming.startsWith(lost.insert)) {
+                append(result, { retain: sizeOf(pass(key === undefined ? undefined : coming.indexOf(lost.insert))) });
+            } else {
+                const struck = other.take(lost.insert.length) as Span;
+                own.take();
+                append(result, { retain: struck.insert.length, attributes: { [key]: null }, struck });
+                rest.push({ ...struck, attributes: withChanges(struck.attributes!, { [key]: null }) });
+            }
         } else if ("insert" in own.next) {
             append(result, own.take());
         } else {
             const length = Math.min(own.rest, other.rest);
-            const [edit, changed] = [own.take(length), other.take(length)];
+            const [edit, changed] = [own.take(length), other.done ? other.take(length) : pass(length)];
             if ("retain" in changed && "retain" in edit) {
                 const kept = Object.entries(edit.attributes ?? {}).filter(([key]) => !Object.hasOwn(changed.attributes ?? {}, key));
                 const struck = kept.some(([key]) => key.startsWith(DELETION)) ? edit.struck : undefined;
@@ -114,7 +132,10 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): Reversal[] 
             }
         }
     }
-    return result;
+    while (!other.done) {
+        pass();
+    }
+    return [result, rest];
 }
 
 /** Returns what reverts edits that the text does not have yet. */
@@ -143,7 +164,8 @@ function follow(steps: readonly Step[], change: readonly Edit[]): void {
     let edits = change;
     for (let i = steps.length - 1; i >= 0; i--) {
         const step = steps[i]!;
-        [step.edits, edits] = [after(step.edits, edits), transformEdits(edits, step.edits, true)];
+        const [followed, rest] = after(step.edits, edits);
+        [step.edits, edits] = [followed, transformEdits(rest, step.edits, true)];
     }
 }
 
