@@ -6,9 +6,10 @@ import { client, id } from "./client.ts";
 import { schema } from "./target/schema.ts";
 
 const container = await client.openExisting(id, schema);
+const extras = window.extras = container.initialObjects.extras;
 
 function Input({ record, type }) {
-    const field = useField({ container, value: container.initialObjects.extras, name: `${record}-${type}` });
+    const field = useField({ container, value: extras, name: `${record}-${type}` });
     return <input name={type} type={type} value={field.text} onFocus={field.onFocus} aria-invalid={!!field.error}
         onChange={(event) => field.setValue(event.target.value)} />;
 }

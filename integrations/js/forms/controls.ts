@@ -9,7 +9,7 @@ import { guard } from "./guards.js";
 import { Note, setAttribute, setEnabled } from "./marks.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
-import { choiceStates, chosenIn, isChoice, isDate, isTyping, parse, setError, show, showChosen, type Control, type Parsed } from "./values.js";
+import { choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, setError, show, showChosen, type Control, type Parsed } from "./values.js";
 
 /* The controls whose value comes from a binding, not from a user who has typed before the document was open. */
 const bound = new WeakSet<Element>();
@@ -133,7 +133,7 @@ export class ControlField extends Field {
         on("pointerdown", () => (this.#byKey = false));
         on("keydown", (event) => {
             this.keyPressed(event);
-            if (isDate(control) && /^(\d|Backspace|Delete|ArrowUp|ArrowDown)$/.test(event.key)) {
+            if (isDate(control) && editsDate(event)) {
                 // An incomplete date causes no `input`.
                 this.#byKey = true;
                 typed();

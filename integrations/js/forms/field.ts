@@ -52,6 +52,7 @@ export abstract class Field {
     #written: { readonly text: string | undefined; readonly value: unknown; readonly chosen: boolean; readonly seen: readonly unknown[] } | undefined;
     /* The values of earlier edits on which the service has not decided yet. */
     #corrected: unknown[] = [];
+    #writing = false;
     #visit: Visit | undefined;
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
@@ -174,7 +175,7 @@ export abstract class Field {
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
             if (this.#typed) {
-                undoOf(target as Element)?.discarding();
+                undoOf(target as Element)?.discarding(this.#competes() ? this.shown : undefined);
             }
             this.discard();
         }
@@ -219,9 +220,9 @@ export abstract class Field {
             this.#keepApart(slot, changed, value);
         }
         this.#stored = value;
-        if (changed && this.#typed && !this.#isStored()) {
-            // An earlier step would replace a value that the user has never seen.
-            undoOf(this.element)?.forget(this.shown);
+        if (changed && !this.#writing && !(this.#written && sameJson(value, this.#written.value))) {
+            // These steps would replace the value of another user.
+            undoOf(this.element)?.[this.#typed ? "forgetEarlier" : "clear"]();
         }
         const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
         if (changed && this.#refused && this.#isStored()) {
@@ -237,6 +238,7 @@ export abstract class Field {
         if (slot && !this.#typed) {
             this.#seen = [value];
             this.showStored(slot, changed);
+            undoOf(this.element)?.saved(this.shown);
         }
         const unblocked = this.#enabled && !wasEnabled;
         if (unblocked && (!this.#refused || this.#problem === BLOCKED)) {
@@ -354,7 +356,9 @@ export abstract class Field {
 
     /** Runs an edit, and returns why it has failed. */
     protected edit(edit: () => void, text: string | undefined): Problem | undefined {
+        this.#writing = true;
         const problem = this.scope.attempt(this.name, edit);
+        this.#writing = false;
         if (!problem) {
             this.#wrote(text);
         }
@@ -477,7 +481,7 @@ export abstract class Field {
             });
         }
         // The next binding can be for another record.
-        undoOf(this.element)?.forget();
+        undoOf(this.element)?.clear();
         this.#visit?.end();
         [this.#visit, this.#enabled] = [undefined, true];
         scope.page.remove(this);

@@ -10,7 +10,7 @@ import type { BoundField, FieldOptions } from "./options.js";
 import { INVALID } from "./problems.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
-import { isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
+import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
 
 /** What a component shows of a field. */
 export type FieldState = Omit<BoundField, "setValue" | "onFocus">;
@@ -75,6 +75,11 @@ class ValueField extends Field {
             if (isTyping(element)) {
                 element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
                 visit.signalled.signal?.addEventListener("abort", () => this.#waitFor(""));
+                if (element.type === "number") {
+                    element.addEventListener("input", () => this.#followEmpty(element), visit.signalled);
+                } else if (isDate(element)) {
+                    element.addEventListener("keyup", (event) => editsDate(event as KeyboardEvent) && this.#followEmpty(element), visit.signalled);
+                }
             }
         }
         return visit;
@@ -96,11 +101,19 @@ class ValueField extends Field {
         previous?.();
     }
 
-    /* An incomplete date in an empty control causes no `input`. */
+    /* Frameworks report nothing while the value stays empty: when a typo or an incomplete date begins, changes or ends. */
+    #followEmpty(control: Control): void {
+        const { badInput } = control.validity;
+        if (control.value === "" && (badInput || this.typed)) {
+            // A component that has passed null would be emptied by another value.
+            [this.input, this.control, this.#mistyped] = [this.typed && this.input === null ? null : "", control, badInput && control.type === "number"];
+            this.type();
+        }
+    }
+
     #noteUnreadable(): void {
         if (this.unreadable && !this.typed) {
-            [this.input, this.control] = ["", this.unreadable];
-            this.type();
+            this.#followEmpty(this.unreadable);
         }
     }
 

@@ -36,8 +36,10 @@ export class ControlUndo {
     #inputType: string | undefined;
     /* Whether a number input may show a decimal point that its value lacks, as in "12." */
     #hidesPoint = false;
-    /* What the user has discarded, until the next step. A framework replaces it only when it renders. */
-    #discarded: State | undefined;
+    /* Whether the user has discarded the text since the last step. A framework replaces it only when it renders. */
+    #discarding = false;
+    /* The values of the steps before the last saved text. */
+    #earlier = new Set<string>();
 
     constructor(private readonly control: TextElement) {
         this.#latest = this.#state();
@@ -63,24 +65,40 @@ export class ControlUndo {
         });
     }
 
-    /** Lets undo bring back the present text after a script has replaced it. */
-    discarding(): void {
-        this.#discarded = this.#isReadable() ? this.#state() : undefined;
+    /**
+     * Makes the next replacement of the text by a script a step.
+     *
+     * @param outdated a text to which no step may go back
+     */
+    discarding(outdated: string | undefined): void {
+        this.#push(this.#present());
+        this.#steps.undo = this.#steps.undo.filter(({ value }) => value !== outdated);
+        [this.#steps.redo, this.#discarding] = [[], true];
     }
 
-    /** Forgets the steps before the latest one with a value, or else all. */
-    forget(before?: string): void {
-        if (before === undefined) {
-            this.#discarded = undefined;
-            this.#clear();
-        } else {
-            const index = this.#steps.undo.findLastIndex(({ value }) => value === before);
-            this.#steps.undo = index < 0 ? [] : this.#steps.undo.slice(index);
+    /** Call it when the control has nothing unsaved, with the text that it shows. */
+    saved(text: string | undefined): void {
+        this.#earlier = new Set(this.#steps.undo.map(({ value }) => value).filter((value) => value !== text));
+    }
+
+    /** Forgets the steps from before the last saved text. */
+    forgetEarlier(): void {
+        this.#steps.undo = this.#steps.undo.filter(({ value }) => !this.#earlier.has(value));
+    }
+
+    clear(): void {
+        this.#steps = { undo: [], redo: [] };
+        this.#replaced();
+    }
+
+    #replaced(): void {
+        [this.#latest, this.#inputType, this.#hidesPoint] = [this.#state(), undefined, false];
+    }
+
+    #push(state: State): void {
+        if (this.#isReadable()) {
+            this.#steps.undo = [...this.#steps.undo.slice(1 - MAX_STEPS), state];
         }
-    }
-
-    #clear(): void {
-        [this.#steps, this.#latest, this.#inputType, this.#hidesPoint] = [{ undo: [], redo: [] }, this.#state(), undefined, false];
     }
 
     #state(): State {
@@ -94,11 +112,12 @@ export class ControlUndo {
     }
 
     #present(): State {
-        if (this.control.value !== this.#latest.value) {
-            this.#clear();
-            this.#steps.undo = this.#discarded ? [this.#discarded] : [];
+        if (this.#discarding) {
+            this.#replaced();
+        } else if (this.control.value !== this.#latest.value) {
+            this.clear();
         }
-        this.#discarded = undefined;
+        this.#discarding = false;
         return this.#state();
     }
 
@@ -107,8 +126,8 @@ export class ControlUndo {
         const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
         const continues = inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret
             || inputType === "insertFromDrop" && this.#inputType === "deleteByDrag";
-        if (!continues && this.#isReadable() && !this.#hidesPoint) {
-            this.#steps.undo = [...this.#steps.undo.slice(1 - MAX_STEPS), present];
+        if (!continues && !this.#hidesPoint) {
+            this.#push(present);
         }
         this.#inputType = inputType;
     }

@@ -28,6 +28,7 @@ const isNumeric = (control: Control | undefined) => control?.type === "number" |
 export const isChoice = (control: Control): boolean => isSelect(control) || control.type === "checkbox" || control.type === "radio";
 /** Whether a control has segments, each of which causes a `change` event. */
 export const isDate = (control: Control): boolean => DATE_CONTROLS.has(control.type) || control.type === "week";
+export const editsDate = ({ key }: KeyboardEvent): boolean => /^(\d|Backspace|Delete|ArrowUp|ArrowDown)$/.test(key);
 
 /** Whether an element takes its value from the keyboard, so that it can be unfinished. */
 export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement => element.localName === "textarea"

@@ -3,6 +3,7 @@ package dev.thalweg.e2e.editors;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.protocol.Scopes;
@@ -129,11 +130,12 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "react", "material"})
-    void undoDoesNotReplaceAValueThatArrivedDuringTheTyping(String page) throws IOException {
+    @CsvSource({"plain, 3, 12", "react, 3, 12", "material, 3, 12", "plain, 3 Control+z, 12", "plain, 3 Backspace, 12",
+        "plain, 3 Escape, 40", "material, 3 Escape, 40"})
+    void undoDoesNotReplaceTheValueOfAnotherUser(String page, String keys, String shown) throws IOException {
         Page ada = open(page, "Ada", Scopes.ALL);
         Locator budget = ada.getByLabel("Budget");
-        List.of("1", "2", "Enter", "3").forEach(budget::press);
+        List.of(("1 2 Enter " + keys).split(" ")).forEach(budget::press);
         awaitStored(Order::budget, Optional.of(new BigDecimal("12")));
         Page bob = open("plain", "Bob", Scopes.ALL);
         enter(control(bob, "budget"), "40");
@@ -142,20 +144,34 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(ada.getByLabel("Urgent")).isChecked();
 
         List.of("Control+z", "Control+z", "Control+z").forEach(budget::press);
-        assertEquals("12", budget.inputValue());
+        assertEquals(shown, budget.inputValue());
         budget.press("Tab");
 
         assertThat(budget).hasValue("40");
+    }
+
+    @Test
+    void undoBringsBackADiscardedValueOfAnEarlierPage() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.onDialog(Dialog::accept);
+        Locator budget = control(ada, "budget");
+        enter(budget, "12x");
+        ada.reload();
+        assertThat(budget).hasValue("12x");
+
+        List.of("Escape", "Control+z").forEach(budget::press);
+
+        assertEquals("12x", budget.inputValue());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "react", "material"})
     void undoBringsBackWhatEscapeHasDiscarded(String page) throws IOException {
         Locator budget = open(page, "Ada", Scopes.ALL).getByLabel("Budget");
-        List.of("7", "5", "Escape").forEach(budget::press);
+        List.of("7", "5", "Control+a", "1", "Escape").forEach(budget::press);
         assertThat(budget).hasValue("");
 
-        List.of("Control+z", "Tab").forEach(budget::press);
+        List.of("Control+z", "Control+z", "Tab").forEach(budget::press);
 
         awaitStored(Order::budget, Optional.of(new BigDecimal("75")));
     }
@@ -191,6 +207,40 @@ class OutdatedValuesIT extends OrderForms {
 
         assertThat(ada.locator("#status")).hasText("connected");
         assertEquals(false, input.evaluate("input => input.validity.badInput"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"number, -, 9, 5, -5", "date, 0304, 2020-01-01, 2025, 2025-03-04"})
+    void theStartOfAValueIsNotReplacedByThatOfAnotherUser(String type, String start, String other, String rest,
+            String expected) throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        Page bob = open("records", "Bob", Scopes.ALL);
+        control(ada, type).pressSequentially(start);
+        assertThat(ada.locator("#status")).hasText("saving");
+        control(bob, type).fill(other);
+        control(bob, type).blur();
+        ada.waitForFunction("([key, value]) => String(extras.get(key)) === value", List.of("1-" + type, other));
+
+        ada.keyboard().type(rest + "\n");
+
+        assertThat(control(bob, type)).hasValue(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"number, 12, End -, Control+a Backspace",
+        "date, 2020-01-01, Backspace, ArrowRight Backspace ArrowRight Backspace"})
+    void aControlCanBeEmptiedAfterATypo(String type, String value, String typo, String keys) throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        Locator input = control(ada, type);
+        input.fill(value);
+        input.blur();
+        List.of((typo + " Enter").split(" ")).forEach(input::press);
+        assertThat(input).hasAttribute("aria-invalid", "true");
+
+        List.of((keys + " Enter").split(" ")).forEach(input::press);
+
+        assertThat(ada.locator("#status")).hasText("connected");
+        assertEquals(false, ada.evaluate("key => !!extras.get(key)", "1-" + type));
     }
 
     @Test
