@@ -162,10 +162,7 @@ test("an author's undo withdraws a whole replacement whose acceptance was undone
 
 test("each step withdraws its own part of a deletion whose acceptance was undone", async (t) => {
     const { editors: [ada, reviewer], settle } = await openSuggested(t, ["ada", "reviewer"], doc("A zoo"));
-    const now = t.mock.method(Date, "now");
-    for (const [i, letter] of ["zo|o|", "z|o|o", "|z|oo"].entries()) {
-        const time = Date.now() + 1000 * (i + 1);
-        now.mock.mockImplementation(() => time);
+    for (const letter of ["zo|o|", "z|o|o", "|z|oo"]) {
         reviewer.at(letter).edit((tr) => tr.deleteSelection());
     }
     await settle();
