@@ -8,7 +8,7 @@ import type { Problem } from "./options.js";
 import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { isNode, type Slot } from "./sources.js";
-import { write, type Parsed } from "./values.js";
+import { textOf, write, type Control, type Parsed } from "./values.js";
 
 /** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
 export const snapshot = (value: unknown): unknown =>
@@ -307,6 +307,10 @@ export abstract class Field {
             // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
             const parsed = this.parse(slot);
             if (this.#enabled || !parsed) {
+                if (parsed && "value" in parsed && this.#competes()) {
+                    // Undo then brings back the value that this one replaces.
+                    undoOf(this.element)?.redirect(this.shown, textOf(this.element as Control | undefined, slot));
+                }
                 const problem = parsed && this.#write(slot, parsed, this.text);
                 this.#set(problem !== undefined, problem, problem !== undefined);
                 this.refresh();

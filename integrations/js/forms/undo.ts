@@ -38,6 +38,7 @@ export class ControlUndo {
     #hidesPoint = false;
     /* Whether the user has discarded the text since the last step. A framework replaces it only when it renders. */
     #discarding = false;
+    #expiring = false;
     /* The values of the steps before the last saved text. */
     #earlier = new Set<string>();
 
@@ -54,6 +55,7 @@ export class ControlUndo {
         // Inputs for numbers and e-mail addresses do not reveal their selection, so whatever can change that ends the step.
         const endStep = () => (this.#inputType = undefined);
         ["focusout", "pointerdown"].forEach((type) => element.addEventListener(type, endStep));
+        element.addEventListener("focusout", () => this.#expire());
         element.addEventListener("keydown", (event) => {
             if (!event.isComposing && (event.metaKey || event.ctrlKey && !event.altKey || /^(Arrow|Home|End|Page|Enter)/.test(event.key))) {
                 endStep();
@@ -68,12 +70,13 @@ export class ControlUndo {
     /**
      * Makes the next replacement of the text by a script a step.
      *
-     * @param outdated a text to which no step may go back
+     * @param outdated the text that another user has replaced meanwhile. No step goes back to it, and the others last only until the
+     *     user types or leaves
      */
     discarding(outdated: string | undefined): void {
         this.#push(this.#present());
         this.#steps.undo = this.#steps.undo.filter(({ value }) => value !== outdated);
-        [this.#steps.redo, this.#discarding] = [[], true];
+        [this.#steps.redo, this.#discarding, this.#expiring] = [[], true, outdated !== undefined];
     }
 
     /** Call it when the control has nothing unsaved, with the text that it shows. */
@@ -86,8 +89,19 @@ export class ControlUndo {
         this.#steps.undo = this.#steps.undo.filter(({ value }) => !this.#earlier.has(value));
     }
 
+    /** Makes the steps that go back to one text go to another. */
+    redirect(from: string | undefined, value: string): void {
+        this.#steps.undo = this.#steps.undo.map((state) => (state.value === from ? { value, start: null, end: null } : state));
+    }
+
+    #expire(): void {
+        if (this.#expiring) {
+            this.clear();
+        }
+    }
+
     clear(): void {
-        this.#steps = { undo: [], redo: [] };
+        [this.#steps, this.#expiring] = [{ undo: [], redo: [] }, false];
         this.#replaced();
     }
 
@@ -122,6 +136,7 @@ export class ControlUndo {
     }
 
     #record({ inputType, isComposing }: InputEvent): void {
+        this.#expire();
         const present = this.#present();
         const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
         const continues = inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret
@@ -138,6 +153,7 @@ export class ControlUndo {
             return;
         }
         event.preventDefault();
+        this.#expiring = false;
         const [present, direction] = [this.#present(), directionOf(event)!];
         const steps = isActive(control) && !control.readOnly ? this.#steps[direction] : [];
         // Enter in an input, for example, has begun a step without a change.

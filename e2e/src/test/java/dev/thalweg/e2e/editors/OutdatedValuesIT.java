@@ -150,6 +150,20 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(budget).hasValue("40");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Tab, 40", "Escape, 3", "Escape Tab, 40", "Escape 1 Control+z, 40"})
+    void undoAfterAValueHasArrivedDuringTheTyping(String keys, String shown) throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Locator budget = control(ada, "budget");
+        budget.press("3");
+        enter(control(open("plain", "Bob", Scopes.ALL), "budget"), "40");
+        ada.waitForFunction("String(order.budget) === '40'");
+
+        List.of((keys + " Control+z").split(" ")).forEach(budget::press);
+
+        assertEquals(shown, budget.inputValue());
+    }
+
     @Test
     void undoBringsBackADiscardedValueOfAnEarlierPage() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
