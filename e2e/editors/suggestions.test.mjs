@@ -143,22 +143,28 @@ test("a word whose Latin draft has continued a suggestion belongs to its writer"
     assertDocument(bob.doc, doc("Soup of the day", "Plumcot你 tart"));
 });
 
-test("an author's undo withdraws a whole replacement whose acceptance was undone", async (t) => {
-    const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"]);
-    reviewer.at("|Plum|").type("Pear");
-    await settle();
-    ada.suggestions.acceptAll();
-    await settle();
-    ada.run(undo);
-    await settle();
-    reviewer.run(undo);
-    await settle();
-    assert.deepEqual(ada.listed(), []);
-    assertDocument(ada.doc, MENU);
-    reviewer.run(redo);
-    await settle();
-    assert.deepEqual(ada.listed(), ["reviewer -Plum +Pear"]);
-});
+for (const [name, change] of Object.entries({
+    acceptance: (ada) => ada.suggestions.acceptAll(),
+    decline: (ada) => ada.suggestions.declineAll(),
+    deletion: (ada) => ada.at("|PlumPear tart|").edit((tr) => tr.deleteSelection()),
+})) {
+    test(`an author's undo withdraws a whole replacement after a writer has undone its ${name}`, async (t) => {
+        const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"]);
+        reviewer.at("|Plum|").type("Pear");
+        await settle();
+        change(ada);
+        await settle();
+        ada.run(undo);
+        await settle();
+        reviewer.run(undo);
+        await settle();
+        assert.deepEqual(ada.listed(), []);
+        assertDocument(ada.doc, MENU);
+        reviewer.run(redo);
+        await settle();
+        assert.deepEqual(ada.listed(), ["reviewer -Plum +Pear"]);
+    });
+}
 
 test("each step withdraws its own part of a deletion whose acceptance was undone", async (t) => {
     const { editors: [ada, reviewer], settle } = await openSuggested(t, ["ada", "reviewer"], doc("A zoo"));

@@ -7,17 +7,18 @@ import { sameJson } from "../internal/json.js";
 import type { SuggestingUndo, Translation } from "../internal/suggested.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { isStruck, markOfKind } from "./inherited.js";
-import { DELETION, marksOf, valueOf, withChanges } from "./tags.js";
+import { DELETION, marksOf, valueOf, withChanges, type Mark } from "./tags.js";
 
 const MAX_STEPS = 100;
 
 /** An edit that reverts another one. */
 export type Reversal =
-    | { readonly delete: number }
-    /** `struck` has the characters if it withdraws their deletion. */
-    | { readonly retain: number; readonly attributes?: Attributes; readonly struck?: Span | undefined }
-    /** An empty one with `lost` stands for struck characters that have been removed since. */
-    | { readonly insert: string; readonly attributes?: Attributes; readonly lost?: Span };
+    /** `inserted` has the characters if it withdraws their insertion. */
+    | { readonly delete: number; readonly inserted?: Span | undefined }
+    /** `struck` has the characters if it withdraws their deletion, and `declined` if it would after the undo of a decline. */
+    | { readonly retain: number; readonly attributes?: Attributes; readonly struck?: Span | undefined; readonly declined?: Span | undefined }
+    /** An empty one with `lost` stands for struck or inserted characters that have been removed since. */
+    | { readonly insert: string; readonly attributes?: Attributes; readonly lost?: Span; readonly wasInserted?: boolean };
 
 interface Step {
     /** They apply to the text after all later steps have been reverted. */
@@ -26,7 +27,8 @@ interface Step {
 }
 
 const sizeOf = (edit: Reversal) => ("insert" in edit ? edit.insert.length : consumed(edit));
-const isPlain = (edit: Reversal): edit is { retain: number } => "retain" in edit && Object.keys(edit.attributes ?? {}).length === 0;
+const isPlain = (edit: Reversal): edit is { retain: number } =>
+    "retain" in edit && !edit.declined && Object.keys(edit.attributes ?? {}).length === 0;
 
 /** Passes edits, and divides them where necessary. An endless retain follows the last one. */
 class Reader {
@@ -54,7 +56,8 @@ class Reader {
             [this.#index, this.#used] = [this.#index + 1, 0];
         }
         const cut = <Text extends Span>(span: Text) => ({ ...span, insert: span.insert.slice(from, from + length) });
-        return "insert" in edit ? cut(edit) : "delete" in edit ? { delete: length } : { ...edit, retain: length, struck: edit.struck && cut(edit.struck) };
+        return "insert" in edit ? cut(edit) : "delete" in edit ? { delete: length, inserted: edit.inserted && cut(edit.inserted) }
+            : { ...edit, retain: length, struck: edit.struck && cut(edit.struck), declined: edit.declined && cut(edit.declined) };
     }
 }
 
@@ -62,8 +65,9 @@ function append(edits: Reversal[], edit: Reversal): void {
     const last = edits.at(-1);
     if (last && isPlain(last) && isPlain(edit)) {
         edits[edits.length - 1] = { retain: last.retain + edit.retain };
-    } else if (last && "delete" in last && "delete" in edit) {
-        edits[edits.length - 1] = { delete: last.delete + edit.delete };
+    } else if (last && "delete" in last && "delete" in edit && sameJson(last.inserted?.attributes ?? null, edit.inserted?.attributes ?? null)) {
+        const inserted = last.inserted && { ...last.inserted, insert: last.inserted.insert + edit.inserted!.insert };
+        edits[edits.length - 1] = { delete: last.delete + edit.delete, inserted };
     } else {
         edits.push(isPlain(edit) ? { retain: edit.retain } : edit);
     }
@@ -83,7 +87,8 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
             if ("retain" in later && "insert" in earlier) {
                 append(result, { insert: earlier.insert, attributes: withChanges(earlier.attributes ?? {}, later.attributes ?? {}) });
             } else if ("retain" in later && "retain" in earlier) {
-                append(result, { retain: length, attributes: { ...earlier.attributes, ...later.attributes }, struck: later.struck ?? earlier.struck });
+                const [struck, declined] = [later.struck ?? earlier.struck, later.declined ?? earlier.declined];
+                append(result, { retain: length, attributes: { ...earlier.attributes, ...later.attributes }, struck, declined });
             } else if ("retain" in earlier) {
                 append(result, later);
             }
@@ -92,29 +97,38 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
     return result;
 }
 
-/* Returns the key of a deletion if an insertion has its lost characters, as when its acceptance is undone. */
-function returningDeletion(edit: Reversal, inserted: Span): string | undefined {
-    const lost = "lost" in edit ? edit.lost : undefined;
-    return lost && inserted.insert.includes(lost.insert) ? marksOf(lost.attributes).find(({ kind, key, tag }) =>
-        kind === "deletion" && marksOf(inserted.attributes).some((each) => each.key === key && each.tag.id === tag.id))?.key : undefined;
+/* Returns the tag that a step has written, which is the last one, if other attributes have it, too. */
+function sharedMark(kind: Mark["kind"], written: Attributes | undefined, other: Attributes | undefined): Mark | undefined {
+    const mark = marksOf(written).findLast((each) => each.kind === kind);
+    return mark && marksOf(other).find(({ key, tag }) => key === mark.key && tag.id === mark.tag.id);
 }
 
-/** Returns edits as they apply after a change that stays, and that change without the deletions that these edits withdraw. */
+/* Returns the tag of lost characters if an insertion has them with it, as when a decision or their deletion is undone. */
+function returningMark(edit: Reversal, inserted: Span): Mark | undefined {
+    return "lost" in edit && edit.lost && inserted.insert.includes(edit.lost.insert)
+        ? sharedMark(edit.wasInserted ? "insertion" : "deletion", edit.lost.attributes, inserted.attributes) : undefined;
+}
+
+/** Returns edits as they apply after a change that stays, and that change without the tags and characters that these edits withdraw. */
 function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[], Edit[]] {
     const [result, rest, own, other] = [[] as Reversal[], [] as Edit[], new Reader(edits), new Reader(change)];
     const pass = (length?: number) => rest[rest.push(other.take(length)) - 1]!;
     while (!own.done) {
         if ("insert" in other.next) {
             const coming = other.next.insert.slice(other.next.insert.length - other.rest);
-            const key = returningDeletion(own.next, { ...other.next, insert: coming });
+            const mark = returningMark(own.next, { ...other.next, insert: coming });
             const { lost } = own.next as { lost: Span };
-            if (key === undefined || !coming.startsWith(lost.insert)) {
-                append(result, { retain: sizeOf(pass(key === undefined ? undefined : coming.indexOf(lost.insert))) });
+            if (!mark || !coming.startsWith(lost.insert)) {
+                append(result, { retain: sizeOf(pass(mark && coming.indexOf(lost.insert))) });
+                continue;
+            }
+            const [span, removal] = [other.take(lost.insert.length) as Span, { [mark.key]: null }];
+            own.take();
+            if (mark.kind === "insertion") {
+                append(result, { delete: span.insert.length, inserted: span });
             } else {
-                const struck = other.take(lost.insert.length) as Span;
-                own.take();
-                append(result, { retain: struck.insert.length, attributes: { [key]: null }, struck });
-                rest.push({ ...struck, attributes: withChanges(struck.attributes!, { [key]: null }) });
+                append(result, { retain: span.insert.length, attributes: removal, struck: span });
+                rest.push({ ...span, attributes: withChanges(span.attributes!, removal) });
             }
         } else if ("insert" in own.next) {
             append(result, own.take());
@@ -123,12 +137,17 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
             const [edit, changed] = [own.take(length), other.done ? other.take(length) : pass(length)];
             if ("retain" in changed && "retain" in edit) {
                 const kept = Object.entries(edit.attributes ?? {}).filter(([key]) => !Object.hasOwn(changed.attributes ?? {}, key));
-                const struck = kept.some(([key]) => key.startsWith(DELETION)) ? edit.struck : undefined;
-                append(result, { retain: length, attributes: Object.fromEntries(kept), struck });
+                const span = edit.struck ?? edit.declined;
+                const back = sharedMark("deletion", span?.attributes, changed.attributes);
+                const attributes = Object.fromEntries(back ? [...kept, [back.key, null]] : kept) as Attributes;
+                const withdraws = Object.keys(attributes).some((key) => key.startsWith(DELETION));
+                append(result, { retain: length, attributes, ...(withdraws ? { struck: span } : { declined: span }) });
             } else if ("retain" in changed) {
                 append(result, edit);
             } else if ("retain" in edit && edit.struck) {
                 append(result, { insert: "", lost: edit.struck });
+            } else if ("delete" in edit && edit.inserted) {
+                append(result, { insert: "", lost: edit.inserted, wasInserted: true });
             }
         }
     }
@@ -146,7 +165,8 @@ function inverseOf(text: CollaborativeText, edits: readonly Edit[]): Reversal[] 
         const from = position;
         position += consumed(edit);
         if ("insert" in edit || isPlain(edit)) {
-            append(result, "insert" in edit ? { delete: edit.insert.length } : { retain: position - from });
+            append(result, !("insert" in edit) ? { retain: position - from }
+                : { delete: edit.insert.length, inserted: markOfKind(edit.attributes, "insertion") && edit });
             continue;
         }
         for (const { insert, attributes = NO_ATTRIBUTES } of text.contents(from, position) as Span[]) {

@@ -240,7 +240,7 @@ export function translateReversal(text: CollaborativeText, edits: readonly Rever
         if ("insert" in edit) {
             if (edit.lost) {
                 // Otherwise a user has deleted or moved these characters, and has not accepted their deletion.
-                if (!marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && strikes(tag.id))) {
+                if (!edit.wasInserted && !marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && strikes(tag.id))) {
                     translator.add(edit.lost);
                 }
             } else if (has(edit.attributes, "insertion", author.id)) {
@@ -250,7 +250,7 @@ export function translateReversal(text: CollaborativeText, edits: readonly Rever
             }
         } else if ("delete" in edit) {
             read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
-        } else if (edit.attributes) {
+        } else if (Object.keys(edit.attributes ?? {}).length > 0) {
             const changes = retagged(edit.attributes);
             for (const span of read(text, position, position += edit.retain)) {
                 const { insert, attributes = NO_ATTRIBUTES } = span;
