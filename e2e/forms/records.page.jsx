@@ -10,7 +10,7 @@ const extras = window.extras = container.initialObjects.extras;
 
 function Input({ record, type }) {
     const field = useField({ container, value: extras, name: `${record}-${type}` });
-    return <input name={type} type={type} value={field.text} onFocus={field.onFocus} aria-invalid={!!field.error}
+    return <input name={type} type={type} value={field.text} autoFocus={type === "number"} onFocus={field.onFocus} aria-invalid={!!field.error}
         onChange={(event) => field.setValue(event.target.value)} />;
 }
 

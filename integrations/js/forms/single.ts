@@ -1,6 +1,6 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
-import { activeElement } from "../internal/focus.js";
+import { activeElement, isActive } from "../internal/focus.js";
 import { isObject } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
 import { Field, snapshot } from "./field.js";
@@ -192,12 +192,18 @@ export class SingleField extends Scope {
     readonly #listeners = new Set<() => void>();
     #field: ValueField | undefined;
     #unwatch: (() => void) | undefined;
+    /* The control that has had the focus while there was no field: by `autofocus`, or with the previous binding. */
+    #element: HTMLElement | undefined;
 
-    /** @param options its functions are read anew for each call */
-    constructor(options: FieldOptions) {
+    /**
+     * @param options its functions are read anew for each call
+     * @param previous the binding that the component has had
+     */
+    constructor(options: FieldOptions, previous?: SingleField) {
         checkOptions(options);
         super(valueSource(options.value, options.formats), options);
         this.#name = options.name;
+        this.#element = previous && (previous.#field?.element ?? previous.#element);
         if (typeof options.name !== "string" || !this.source.slot(options.name)) {
             throw invalidArgument(`name must be a field of the node, was ${String(options.name)}`);
         }
@@ -207,7 +213,10 @@ export class SingleField extends Scope {
     /** Passes on a value of the control. */
     readonly setValue = (value: unknown): void => this.#field?.set(value);
 
-    readonly onFocus = (): void => this.#field?.focus();
+    readonly onFocus = (): void => {
+        this.#element = activeElement();
+        this.#field?.focus();
+    };
 
     override refresh(): void {
         this.#field?.refresh();
@@ -234,6 +243,9 @@ export class SingleField extends Scope {
             field.refresh();
             this.page.add(field);
             this.page.open(this);
+            if (isActive(this.#element)) {
+                field.focus();
+            }
         }
         return () => {
             if (this.#listeners.delete(listener) && this.#listeners.size === 0) {
@@ -256,5 +268,5 @@ export function fieldFor(options: FieldOptions | null | undefined, previous: Sin
         Object.assign(before, options);
         return previous;
     }
-    return new SingleField({ ...options });
+    return new SingleField({ ...options }, previous);
 }

@@ -38,13 +38,15 @@ export function useInput(options: InputOptions): (element: HTMLInputElement | HT
  * @typeParam T is not checked at run time
  */
 export function useField<T = unknown>(options: FieldOptions): BoundField<T> {
+    const previous = useRef<SingleField>(undefined);
     const { field, latest } = useMemo(() => {
         const given = { ...options };
-        return { field: new SingleField(given), latest: given };
+        return { field: new SingleField(given, previous.current), latest: given };
     }, [options.value, options.container, options.name, options.part, !options.editable]);
     const state = useStore(field.store);
     useEffect(() => {
         Object.assign(latest, options);
+        previous.current = field;
         field.refresh();
     });
     return { ...state, value: state.value as T, setValue: field.setValue, onFocus: field.onFocus };

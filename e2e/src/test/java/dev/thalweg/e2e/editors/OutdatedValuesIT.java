@@ -240,6 +240,19 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(control(bob, type)).hasValue(expected);
     }
 
+    @Test
+    void aControlThatAlreadyHasTheFocusNoticesTheStartOfAValue() throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        ada.keyboard().type("-");
+        assertThat(ada.locator("#status")).hasText("saving");
+
+        ada.getByText("Next").dispatchEvent("click");
+        assertThat(ada.locator("#status")).hasText("connected");
+        ada.keyboard().type("-");
+
+        assertThat(ada.locator("#status")).hasText("saving");
+    }
+
     @ParameterizedTest
     @CsvSource({"number, 12, End -, Control+a Backspace",
         "date, 2020-01-01, Backspace, ArrowRight Backspace ArrowRight Backspace"})
