@@ -11,7 +11,7 @@ const extras = window.extras = container.initialObjects.extras;
 function Input({ record, type }) {
     const field = useField({ container, value: extras, name: `${record}-${type}` });
     return <input name={type} type={type} value={field.text} autoFocus={type === "number"} onFocus={field.onFocus} aria-invalid={!!field.error}
-        onChange={(event) => field.setValue(event.target.value)} />;
+        required={type === "email"} onChange={(event) => field.setValue(event.target.value)} />;
 }
 
 function Records() {
@@ -20,6 +20,7 @@ function Records() {
     return <>
         <Input record={record} type="number" />
         <Input record={record} type="date" />
+        <Input record={record} type="email" />
         <button onClick={() => setRecord(record + 1)}>Next</button>
         <p id="status">{unsaved ? "saving" : connectionState}</p>
     </>;

@@ -39,6 +39,9 @@ class ValueField extends Field {
     protected override shown = "";
     /* Whether the latest input was a typo in a number input. Vue empties that control before the user has left it. */
     #mistyped = false;
+    /* What the control had after the latest input. When the binding ends, React has already put the next record's value into it. */
+    #latest: { readonly value: string; readonly text: string; readonly parsed: Parsed | undefined } | undefined;
+    #replaced = false;
     /* Ends the wait for a text that the component has not passed on. */
     #endWait: (() => void) | undefined;
     #waitTimer: ReturnType<typeof setTimeout> | undefined;
@@ -49,10 +52,11 @@ class ValueField extends Field {
 
     override get text(): string {
         const { input } = this;
-        return typeof input === "string" ? input : this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? ""));
+        return this.#replaced ? this.#latest!.text : typeof input === "string" ? input : this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? ""));
     }
 
     override set text(text: string) {
+        this.#latest = undefined;
         // What a component has chosen need not be a string.
         if (this.control || text !== this.text) {
             const type = this.slot()?.type;
@@ -124,7 +128,14 @@ class ValueField extends Field {
 
     override close(): void {
         this.#noteUnreadable();
+        this.#replaced = this.typed && this.#latest !== undefined && this.control !== undefined && this.control.value !== this.#latest.value;
         super.close();
+    }
+
+    protected override type(): void {
+        const [control, slot] = [this.control, this.slot()];
+        this.#latest = control && slot && { value: control.value, text: this.text, parsed: this.parse(slot) };
+        super.type();
     }
 
     override discard(): void {
@@ -157,7 +168,12 @@ class ValueField extends Field {
     }
 
     protected override parse(slot: Slot): Parsed | undefined {
-        const { input, control = this.unreadable } = this;
+        if (this.#replaced) {
+            return this.#latest!.parsed;
+        }
+        const { input, element } = this;
+        // A value from an earlier page or binding has had no input.
+        const control = this.control ?? (element && isTyping(element) && element.value === input ? element : undefined);
         if (this.#mistyped && (input ?? "") === "" && !control?.validity.badInput) {
             return { problem: INVALID };
         }

@@ -240,6 +240,37 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(control(bob, type)).hasValue(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"date, 2025-03-04, 2020-01-01, Backspace, 2025-03-04", "email, a@b.example, c@d.example, Control+a x @, a@b.example",
+        "email, a@b.example, '', End s, a@b.examples"})
+    void aTypedValueIsCheckedAsItWasBeforeTheNextRecordAppeared(String type, String first, String next, String keys,
+            String stored) throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        ada.evaluate("([type, ...values]) => values.forEach((value, i) => extras.set(`${i + 1}-${type}`, value))",
+                List.of(type, first, next));
+        assertThat(control(ada, type)).hasValue(first);
+        List.of(keys.split(" ")).forEach(control(ada, type)::press);
+
+        ada.getByText("Next").dispatchEvent("click");
+
+        assertThat(control(ada, type)).hasValue(next);
+        assertThat(ada.locator("#status")).hasText("connected");
+        assertEquals(stored, ada.evaluate("key => extras.get(key)", "1-" + type));
+    }
+
+    @Test
+    void anInvalidValueOfAnEarlierPageIsStillInvalid() throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        ada.onDialog(Dialog::accept);
+        enter(control(ada, "email"), "x@");
+        ada.reload();
+        assertThat(control(ada, "email")).hasValue("x@");
+
+        control(ada, "email").press("Enter");
+
+        assertEquals(false, ada.evaluate("extras.has('1-email')"));
+    }
+
     @Test
     void aControlThatAlreadyHasTheFocusNoticesTheStartOfAValue() throws IOException {
         Page ada = open("records", "Ada", Scopes.ALL);
