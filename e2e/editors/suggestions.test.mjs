@@ -166,6 +166,17 @@ for (const [name, change] of Object.entries({
     });
 }
 
+test("an author's undo does not suggest the old words of a replacement that a writer has deleted", async (t) => {
+    const { ada, reviewer, settle } = await open(t, ["ada", "reviewer"]);
+    reviewer.at("|Plum|").type("Pear");
+    await settle();
+    ada.at("|PlumPear |").edit((tr) => tr.deleteSelection());
+    await settle();
+    assert.equal(undo(reviewer.state, () => {}), false);
+    await settle();
+    assertDocument(ada.doc, doc("Soup of the day", "tart"));
+});
+
 test("each step withdraws its own part of a deletion whose acceptance was undone", async (t) => {
     const { editors: [ada, reviewer], settle } = await openSuggested(t, ["ada", "reviewer"], doc("A zoo"));
     for (const letter of ["zo|o|", "z|o|o", "|z|oo"]) {

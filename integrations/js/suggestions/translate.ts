@@ -9,7 +9,7 @@ import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
 import type { Reversal } from "./history.js";
-import { isStruck } from "./inherited.js";
+import { isStruck, markOfKind } from "./inherited.js";
 import {
     declined, DELETION, FORMAT, INSERTION, marksOf, pendingFormats, valueOf, wholeKey, withChanges, withoutTags, type Mark, type Tag,
 } from "./tags.js";
@@ -235,12 +235,14 @@ export function translateReversal(text: CollaborativeText, edits: readonly Rever
         ...Object.fromEntries(marksOf(attributes).map(({ key, tag }) =>
             [key, tag.author === author.id ? { ...attributes[key] as Attributes, name: author.name } : canEdit ? attributes[key]! : null])),
     });
+    // Accepting these would have kept their new words.
+    const removed = new Set(edits.map((edit) => ("wasInserted" in edit ? markOfKind(edit.lost?.attributes, "insertion")?.tag.id : undefined)));
     let position = 0;
     for (const edit of edits) {
         if ("insert" in edit) {
             if (edit.lost) {
                 // Otherwise a user has deleted or moved these characters, and has not accepted their deletion.
-                if (!edit.wasInserted && !marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && strikes(tag.id))) {
+                if (!edit.wasInserted && !marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && (strikes(tag.id) || removed.has(tag.id)))) {
                     translator.add(edit.lost);
                 }
             } else if (has(edit.attributes, "insertion", author.id)) {
