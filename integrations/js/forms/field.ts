@@ -170,12 +170,22 @@ export abstract class Field {
         return stored !== false && String((stored as string | undefined) ?? "") !== "" && !this.#seen.some((each) => sameJson(each, stored));
     }
 
+    /* Makes undo go back to a value that has arrived during the typing, and returns whether there is one. */
+    #redirectUndo(): boolean {
+        const slot = this.slot();
+        if (!slot || this.#seen.some((each) => sameJson(each, this.#stored))) {
+            return false;
+        }
+        undoOf(this.element)?.redirect(this.shown, textOf(this.element as Control | undefined, slot));
+        return true;
+    }
+
     protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
         if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
             if (this.#typed) {
-                undoOf(target as Element)?.discarding(this.#competes() ? this.shown : undefined);
+                undoOf(target as Element)?.discarding(this.#redirectUndo());
             }
             this.discard();
         }
@@ -307,9 +317,8 @@ export abstract class Field {
             // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
             const parsed = this.parse(slot);
             if (this.#enabled || !parsed) {
-                if (parsed && "value" in parsed && this.#competes()) {
-                    // Undo then brings back the value that this one replaces.
-                    undoOf(this.element)?.redirect(this.shown, textOf(this.element as Control | undefined, slot));
+                if (parsed && "value" in parsed) {
+                    this.#redirectUndo();
                 }
                 const problem = parsed && this.#write(slot, parsed, this.text);
                 this.#set(problem !== undefined, problem, problem !== undefined);

@@ -70,13 +70,11 @@ export class ControlUndo {
     /**
      * Makes the next replacement of the text by a script a step.
      *
-     * @param outdated the text that another user has replaced meanwhile. No step goes back to it, and the others last only until the
-     *     user types or leaves
+     * @param expiring whether the steps last only until the user types or leaves, because they replace another user's value
      */
-    discarding(outdated: string | undefined): void {
+    discarding(expiring: boolean): void {
         this.#push(this.#present());
-        this.#steps.undo = this.#steps.undo.filter(({ value }) => value !== outdated);
-        [this.#steps.redo, this.#discarding, this.#expiring] = [[], true, outdated !== undefined];
+        [this.#steps.redo, this.#discarding, this.#expiring] = [[], true, expiring];
     }
 
     /** Call it when the control has nothing unsaved, with the text that it shows. */

@@ -151,7 +151,8 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @CsvSource({"Tab, 40", "Escape, 3", "Escape Tab, 40", "Escape 1 Control+z, 40"})
+    @CsvSource({"Tab, 40", "Escape, 3", "Escape Tab, 40", "Escape 1 Control+z, 40",
+        "Escape Control+z Enter, 40"})
     void undoAfterAValueHasArrivedDuringTheTyping(String keys, String shown) throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         Locator budget = control(ada, "budget");
@@ -241,7 +242,8 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @CsvSource({"date, 2025-03-04, 2020-01-01, Backspace, 2025-03-04", "email, a@b.example, c@d.example, Control+a x @, a@b.example",
+    @CsvSource({"date, 2025-03-04, 2020-01-01, Backspace, 2025-03-04",
+        "email, a@b.example, c@d.example, Control+a x @, a@b.example",
         "email, a@b.example, '', End s, a@b.examples"})
     void aTypedValueIsCheckedAsItWasBeforeTheNextRecordAppeared(String type, String first, String next, String keys,
             String stored) throws IOException {
