@@ -166,6 +166,21 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @Test
+    void undoGoesBackToAFieldThatAnotherUserHasEmptied() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Locator budget = control(ada, "budget");
+        List.of("1", "2", "Enter", "3").forEach(budget::press);
+        Locator bobs = control(open("plain", "Bob", Scopes.ALL), "budget");
+        assertThat(bobs).hasValue("12");
+        List.of("Control+a", "Delete", "Enter").forEach(bobs::press);
+        ada.waitForFunction("order.budget === undefined");
+
+        List.of("Tab", "Control+z").forEach(budget::press);
+
+        assertEquals("", budget.inputValue());
+    }
+
+    @Test
     void undoBringsBackADiscardedValueOfAnEarlierPage() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.onDialog(Dialog::accept);
