@@ -55,6 +55,9 @@ class Reader {
         if (this.rest === 0) {
             [this.#index, this.#used] = [this.#index + 1, 0];
         }
+        if (from === 0 && length === sizeOf(edit)) {
+            return edit;
+        }
         const cut = <Text extends Span>(span: Text) => ({ ...span, insert: span.insert.slice(from, from + length) });
         return "insert" in edit ? cut(edit) : "delete" in edit ? { delete: length, inserted: edit.inserted && cut(edit.inserted) }
             : { ...edit, retain: length, struck: edit.struck && cut(edit.struck), declined: edit.declined && cut(edit.declined) };
@@ -114,7 +117,9 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
     const [result, rest, own, other] = [[] as Reversal[], [] as Edit[], new Reader(edits), new Reader(change)];
     const pass = (length?: number) => rest[rest.push(other.take(length)) - 1]!;
     while (!own.done) {
-        if ("insert" in other.next) {
+        if ("insert" in other.next && !("lost" in own.next)) {
+            append(result, { retain: sizeOf(pass()) });
+        } else if ("insert" in other.next) {
             const coming = other.next.insert.slice(other.next.insert.length - other.rest);
             const mark = returningMark(own.next, { ...other.next, insert: coming });
             const { lost } = own.next as { lost: Span };
@@ -135,7 +140,7 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
         } else {
             const length = Math.min(own.rest, other.rest);
             const [edit, changed] = [own.take(length), other.done ? other.take(length) : pass(length)];
-            if ("retain" in changed && "retain" in edit) {
+            if ("retain" in changed && "retain" in edit && !isPlain(edit as Reversal)) {
                 const kept = Object.entries(edit.attributes ?? {}).filter(([key]) => !Object.hasOwn(changed.attributes ?? {}, key));
                 const span = edit.struck ?? edit.declined;
                 const back = sharedMark("deletion", span?.attributes, changed.attributes);
