@@ -1,8 +1,9 @@
 <configuration>
+  <conversionRule conversionWord="entry" class="dev.thalweg.service.operations.internal.TextEntry"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{20} %msg %kvp%n</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{20} %entry</pattern>
     </encoder>
   </appender>
   <!-- It does not follow the root, which the setting log-level changes. -->

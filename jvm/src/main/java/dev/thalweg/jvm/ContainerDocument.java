@@ -14,6 +14,7 @@ import dev.thalweg.container.internal.BatchOrder;
 import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Listeners;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -314,7 +315,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
                     failQuestions(readOnlyFailure());
                 }
             }
-            case ContainerEvent.ListenerFailed failed -> System.getLogger(SharedDocument.class.getName())
+            case ContainerEvent.ListenerFailed failed -> SafeLog.of(SharedDocument.class)
                     .log(System.Logger.Level.ERROR, "a listener of " + name() + " failed", failed.failure());
             default -> {
             }

@@ -11,6 +11,7 @@ import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.LocalFirstService;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -235,7 +236,7 @@ final class DocumentOpener {
         drafts.add(draft);
         if (drafts.size() >= draftsToWarn) {
             draftsToWarn *= 2;
-            System.getLogger(Draft.class.getName()).log(System.Logger.Level.WARNING, drafts.size()
+            SafeLog.of(Draft.class).log(System.Logger.Level.WARNING, drafts.size()
                     + " drafts of one client are open, the latest of the document " + id + ". Each keeps a copy of its"
                     + " document in memory until it is merged or closed; use try-with-resources.");
         }

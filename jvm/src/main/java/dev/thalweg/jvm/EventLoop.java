@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import java.util.ArrayDeque;
@@ -31,7 +32,7 @@ class EventLoop implements Timers {
     private volatile boolean warned;
 
     EventLoop(String name) {
-        this(name, System.getLogger(EventLoop.class.getName()));
+        this(name, SafeLog.of(EventLoop.class));
     }
 
     EventLoop(String name, System.Logger log) {

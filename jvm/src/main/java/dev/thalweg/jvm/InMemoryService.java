@@ -5,6 +5,7 @@ import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.history.internal.InMemoryReplaying;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.loopback.LoopbackOptions;
 import dev.thalweg.loopback.LoopbackService;
 import dev.thalweg.protocol.Scopes;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The service and all its clients share one thread, so a listener of one client cannot wait for another client.
  */
 public final class InMemoryService implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(InMemoryService.class.getName());
+    private static final System.Logger LOG = SafeLog.of(InMemoryService.class);
 
     private final EventLoop loop = new EventLoop("thalweg-in-memory");
     private final JvmPlatform machine = new JvmPlatform(loop);

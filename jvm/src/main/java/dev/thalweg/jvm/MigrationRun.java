@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.LongAdder;
  * another process takes the feed over during a pass, both continue; the service stores only one edit of a document.
  */
 final class MigrationRun {
-    private static final System.Logger LOG = System.getLogger(Migration.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Migration.class);
     private static final int THREADS = 4;
     /* The service keeps other processes away for six seconds after a poll. */
     private static final long POLL_MILLIS = 1000;

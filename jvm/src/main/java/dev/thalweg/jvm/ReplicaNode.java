@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.QueuedJournal;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * when the node is opened again. Rejected connections and messages are logged as warnings.
  */
 public final class ReplicaNode implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(ReplicaNode.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ReplicaNode.class);
     /* Reconnects within a second, so that writes that wait for a restarted node complete soon. */
     private static final TcpOptions TCP = new TcpOptions(TcpOptions.DEFAULT.messageBytes(),
             TcpOptions.DEFAULT.queueBytes(), TcpOptions.DEFAULT.silenceMillis(), TcpOptions.DEFAULT.retryMillis(),

@@ -1,12 +1,13 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Timers;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Logs the problems of a node as warnings. One that repeats, such as a wrong secret, is logged once a minute. */
 final class ReplicaNodeLog {
-    private static final System.Logger LOG = System.getLogger(ReplicaNode.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ReplicaNode.class);
     private static final double REPEAT_MILLIS = 60_000;
     private static final int MAX_PROBLEMS = 1000;
 

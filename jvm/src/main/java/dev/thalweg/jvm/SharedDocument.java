@@ -12,6 +12,7 @@ import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listeners;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -151,7 +152,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
             rejections.awaited(RejectedEdits.failure(edit));
         }
         if (!rejections.tell(edit)) {
-            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
+            SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "an edit of {0} was rejected: {1}", name(), edit.reason());
         }
     }
@@ -171,7 +172,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
     final void reportDeferred(@Nullable DeferredEdit edit) {
         String warning = DeferredEdits.warning(edit);
         if (warning != null) {
-            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, "{0}: {1}", name(),
+            SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, "{0}: {1}", name(),
                     warning);
         }
         deferrals.tell(edit);
@@ -281,7 +282,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /** Logs a failure of the store, and reports it now or when there is a listener. */
     final void reportStoreFailure(Failure failure) {
-        System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, failure.message());
+        SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, failure.message());
         if (storeListener == null) {
             storeFailures.add(failure);
         } else {
@@ -478,7 +479,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
         if (listener != null) {
             listener.accept(previous);
         } else {
-            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
+            SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} was deleted, or restored to an earlier state; call onHistoryLost to read the previous one",
                     name());
         }
@@ -497,7 +498,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
         unsent.addAll(edits);
         work.add(new UnsentWork<>(previous, edits));
         if (unsentListener == null && workListener == null) {
-            System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING,
+            SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} edits of {1} could not be sent; call onUnsentEdit to receive them", edits.size(), name());
         } else {
             deliverUnsent();
@@ -576,7 +577,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
         };
         Subscription timeout = platform().platform().timers().schedule((double) closeTime.toMillis(), () -> {
             if (!ended() && !hasStore() && hasEditsToSend()) {
-                System.getLogger(SharedDocument.class.getName()).log(System.Logger.Level.WARNING, "The last edits of "
+                SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, "The last edits of "
                         + name() + " may be lost: it was closed, and the service did not acknowledge them within "
                         + closeTime.toMillis() + " ms");
             }

@@ -3,6 +3,7 @@ package dev.thalweg.stub;
 import dev.thalweg.driver.InsecureTokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
@@ -22,7 +23,7 @@ import java.util.Map;
  * has this server as a peer.
  */
 final class Peering implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Peering.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Peering.class);
     private static final double PAUSE = 500;
     private static final double LONGEST_PAUSE = 30_000;
     private static final JsonObject USER = JsonObject.builder().put("id", "peer").put("name", "peer").build();

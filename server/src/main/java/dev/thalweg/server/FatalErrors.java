@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * stopped in the middle of a change. The first one is passed to the callback of {@link ServerSettings}, all are logged.
  */
 public final class FatalErrors {
-    private static final System.Logger LOG = System.getLogger(FatalErrors.class.getName());
+    private static final System.Logger LOG = SafeLog.of(FatalErrors.class);
     private static final int MAX_CAUSES = 10;
 
     private final Consumer<Throwable> callback;

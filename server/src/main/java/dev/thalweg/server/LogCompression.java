@@ -1,5 +1,6 @@
 package dev.thalweg.server;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * with others. What is left when the service stops is compressed after the next edit of its document.
  */
 final class LogCompression implements ServerMonitor, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(LogCompression.class.getName());
+    private static final System.Logger LOG = SafeLog.of(LogCompression.class);
     private static final long PAUSE_MILLIS = 5000;
     /* One part of work is followed by nine parts of rest, so that a service at full load compresses later. */
     private static final int REST = 9;

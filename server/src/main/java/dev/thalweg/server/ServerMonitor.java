@@ -1,6 +1,7 @@
 package dev.thalweg.server;
 
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.session.internal.FailureLog;
@@ -119,7 +120,7 @@ public interface ServerMonitor {
      */
     default void failed(DocumentKey document, String message, Throwable cause) {
         if (FailureLog.SHARED.isNew(message, cause)) {
-            System.getLogger(ServerMonitor.class.getName()).log(System.Logger.Level.ERROR, message, cause);
+            SafeLog.of(ServerMonitor.class).log(System.Logger.Level.ERROR, message, cause);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.thalweg.server;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.QueuedJournal;
 import dev.thalweg.platform.Failure;
@@ -81,7 +82,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ThalwegServer implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(ThalwegServer.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ThalwegServer.class);
     private static final int START_SECONDS = 30;
     private static final int STOP_SECONDS = 20;
     private static final int IDLE_SECONDS = 60;

@@ -5,6 +5,7 @@ import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
@@ -175,7 +176,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {
-            System.getLogger(EmbeddedDocuments.class.getName()).log(System.Logger.Level.ERROR,
+            SafeLog.of(EmbeddedDocuments.class).log(System.Logger.Level.ERROR,
                     "cannot access the stored documents", e);
             failure = Failure.temporary(503, "The stored documents cannot be accessed: " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.DocumentMessage;
@@ -142,7 +143,7 @@ public final class DocumentClient {
         } catch (Refusal e) {
             error = new ConnectError(e.status(), String.valueOf(e.getMessage()), RETRY_SECONDS);
         } catch (StoreException | ProtocolException | StagedObjects.ReadFailure e) {
-            System.getLogger(DocumentClient.class.getName()).log(System.Logger.Level.ERROR, "cannot open " + key, e);
+            SafeLog.of(DocumentClient.class).log(System.Logger.Level.ERROR, "cannot open " + key, e);
             error = new ConnectError(503, "The stored documents cannot be accessed", RETRY_SECONDS);
         }
         ConnectError refusal = error;
@@ -168,7 +169,7 @@ public final class DocumentClient {
                     peer.loop().execute(() -> peer.send(frame));
                 }
             } catch (Refusal | ProtocolException | StoreException e) {
-                System.getLogger(DocumentClient.class.getName()).log(System.Logger.Level.ERROR,
+                SafeLog.of(DocumentClient.class).log(System.Logger.Level.ERROR,
                         "cannot read messages of " + key, e);
             }
         });

@@ -1,6 +1,7 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.connection.Origins;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles HTTP requests: REST routes, additional endpoints, pages and CORS preflights. */
 final class HttpFront {
-    private static final System.Logger LOG = System.getLogger(HttpFront.class.getName());
+    private static final System.Logger LOG = SafeLog.of(HttpFront.class);
     private static final String ALLOWED_METHODS = "GET,POST,PUT,PATCH,DELETE,OPTIONS";
     private static final String DEFAULT_HEADERS = "authorization,content-type";
     private static final String ANONYMOUS = TenantExecutor.ANONYMOUS;

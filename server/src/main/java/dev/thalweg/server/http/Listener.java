@@ -2,6 +2,7 @@ package dev.thalweg.server.http;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
@@ -61,7 +62,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Listens on a port and dispatches WebSockets and requests. */
 public final class Listener {
-    private static final System.Logger LOG = System.getLogger(Listener.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Listener.class);
     /* Reading two small files that often costs nothing. */
     private static final int RENEWAL_MILLIS = 2000;
     private static final int POLL_MILLIS = 10;

@@ -3,6 +3,7 @@ package dev.thalweg.server.session;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Signal;
@@ -41,7 +42,7 @@ final class SummarySchedule {
         IDLE
     }
 
-    private static final System.Logger LOG = System.getLogger(SummarySchedule.class.getName());
+    private static final System.Logger LOG = SafeLog.of(SummarySchedule.class);
     private static final long MINUTE = 60_000;
     /* After this many operations, the elected client would have written a summary. */
     private static final int CHECK_OPERATIONS = 100;

@@ -1,5 +1,6 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.storage.DocumentStore;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * added. Thread-safe.
  */
 public final class TenantUsage {
-    private static final System.Logger LOG = System.getLogger(TenantUsage.class.getName());
+    private static final System.Logger LOG = SafeLog.of(TenantUsage.class);
     private static final long INTERVAL = TimeUnit.MINUTES.toNanos(10);
 
     private static final class Entry {

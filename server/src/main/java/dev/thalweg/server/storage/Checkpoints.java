@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * the operations that wait for it by several milliseconds.
  */
 final class Checkpoints implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Checkpoints.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Checkpoints.class);
     private static final long INTERVAL_NANOS = 1_000_000_000;
     /* Pages, 64 MiB. A log that is written without a pause cannot start from the beginning, so it would grow forever. */
     private static final int LONGEST_LOG = 16_384;

@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -15,7 +16,7 @@ import java.util.Set;
  * permissions.
  */
 public final class PrivateFolder {
-    private static final System.Logger LOG = System.getLogger(PrivateFolder.class.getName());
+    private static final System.Logger LOG = SafeLog.of(PrivateFolder.class);
     private static final Set<PosixFilePermission> FOLDER = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");

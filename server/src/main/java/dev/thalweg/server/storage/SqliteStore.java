@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.internal.CompressingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.FolderLock;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class SqliteStore
         implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
         LogRewrite.Store, WriteHealth.Store {
-    private static final System.Logger LOG = System.getLogger(SqliteStore.class.getName());
+    private static final System.Logger LOG = SafeLog.of(SqliteStore.class);
     /* How long a reader waits for a service, which commits every second. */
     private static final long COMMIT_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 10;

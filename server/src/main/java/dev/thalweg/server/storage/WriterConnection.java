@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * which they are repeated after a crash and when the transaction is rolled back.
  */
 final class WriterConnection {
-    private static final System.Logger LOG = System.getLogger(WriterConnection.class.getName());
+    private static final System.Logger LOG = SafeLog.of(WriterConnection.class);
     private static final int TRUNCATE_ATTEMPTS = 100;
     private static final long TRUNCATE_PAUSE_NANOS = 10_000_000;
 

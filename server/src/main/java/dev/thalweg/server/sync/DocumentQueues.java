@@ -1,5 +1,6 @@
 package dev.thalweg.server.sync;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.session.TenantExecutor;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * tasks.
  */
 final class DocumentQueues {
-    private static final System.Logger LOG = System.getLogger(DocumentQueues.class.getName());
+    private static final System.Logger LOG = SafeLog.of(DocumentQueues.class);
     /* Maximum number of tasks of one document before another document gets the thread. */
     private static final int MAX_TURN = 100;
     private static final int KEEP_ALIVE_SECONDS = 10;

@@ -1,6 +1,7 @@
 package dev.thalweg.server.sync;
 
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.internal.PushObserver;
@@ -29,7 +30,7 @@ record MonitoredPush(ServerMonitor monitor, DocumentKey key, String user) implem
         try {
             call.run();
         } catch (RuntimeException e) {
-            System.getLogger(SyncService.class.getName()).log(System.Logger.Level.ERROR,
+            SafeLog.of(SyncService.class).log(System.Logger.Level.ERROR,
                     "A monitor has failed for " + key, e);
         }
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.server.sync;
 
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * running.
  */
 final class OpenDocument {
-    private static final System.Logger LOG = System.getLogger(OpenDocument.class.getName());
+    private static final System.Logger LOG = SafeLog.of(OpenDocument.class);
     /* Memory of a document per byte of its records, which are compressed. */
     private static final int EXPANSION = 5;
 

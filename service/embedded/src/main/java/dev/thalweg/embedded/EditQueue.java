@@ -2,6 +2,7 @@ package dev.thalweg.embedded;
 
 import dev.thalweg.embedded.internal.PendingEdits;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * and needs no memory per edit.
  */
 final class EditQueue {
-    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+    private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final Consumer<? super DocumentEdited> listener;
     private final Thread thread;

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.server.ResourceLimits;
@@ -64,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class EmbeddedService implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+    private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final String tenant;
     private final ThalwegServer server;

@@ -1,6 +1,7 @@
 package dev.thalweg.embedded;
 
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.auth.TokenError;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The listeners and metrics of an embedded service, which can be added while it runs. Thread-safe. */
 final class Observers implements ServerMonitor {
-    private static final System.Logger LOG = System.getLogger(EmbeddedService.class.getName());
+    private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
     private final Duration time;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.accounts;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.auth.TenantKeys;
 import dev.thalweg.server.auth.internal.Revocations;
 import java.sql.SQLException;
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
  * within {@value #POLL_MILLIS} ms. The known state stays valid while the database is not available.
  */
 final class AccessCache implements TenantKeys, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(AccessCache.class.getName());
+    private static final System.Logger LOG = SafeLog.of(AccessCache.class);
     private static final int POLL_MILLIS = 250;
     /* Nodes of earlier releases change tenants without a revision, so all are read that often. */
     private static final int POLLS_PER_RELOAD = 40;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.accounts;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.Revocation;
@@ -10,7 +11,7 @@ import java.sql.SQLException;
 
 /** Connects a service to its accounts: it stores revocations there, and reports what happens to documents. */
 record AccountAuthority(AccessCache cache, RevocationStore store, DocumentRights rights) implements Authority {
-    private static final System.Logger LOG = System.getLogger(AccountAuthority.class.getName());
+    private static final System.Logger LOG = SafeLog.of(AccountAuthority.class);
 
     @Override
     public Revocations revocations() {

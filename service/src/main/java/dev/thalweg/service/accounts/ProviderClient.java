@@ -37,6 +37,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to a {@link LoginProvider}. Blocks. */
 final class ProviderClient {
-    private static final System.Logger LOG = System.getLogger(ProviderClient.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ProviderClient.class);
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_KEYS_BYTES = 100_000;
     private static final int RETRY_SECONDS = 5;

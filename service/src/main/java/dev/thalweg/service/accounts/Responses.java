@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 
 /** Creates JSON responses. Errors have the members {@code code} and {@code message}, as everywhere in the service. */
 final class Responses {
-    private static final System.Logger LOG = System.getLogger(Responses.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Responses.class);
     private static final int RETRY_SECONDS = 5;
 
     private Responses() {}

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.internal.route.DeclaredRoutes;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
 
 /** The routes of the console. Everyone sees only the tenants that they manage. */
 final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
-    private static final System.Logger LOG = System.getLogger(ConsoleRoutes.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ConsoleRoutes.class);
     private static final int RETRY_SECONDS = 5;
 
     private final RouteTable<ConsoleCall.Handler> table = new RouteTable<>(ADMIN_OF_ANY_TENANT, TENANT_ADMIN,

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The routes of one document: contents, history, operations, summaries, clients, deletion. */
 final class DocumentRoutes {
-    private static final System.Logger LOG = System.getLogger(DocumentRoutes.class.getName());
+    private static final System.Logger LOG = SafeLog.of(DocumentRoutes.class);
     private static final int DISCONNECT_SECONDS = 10;
     private static final int HISTORY_SECONDS = 25;
     private static final int OPERATIONS = 100;

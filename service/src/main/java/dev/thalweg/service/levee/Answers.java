@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountException;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executors;
 
 /** Responses in the form of Levee. */
 final class Answers {
-    private static final System.Logger LOG = System.getLogger(Answers.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Answers.class);
     /* Storage and login providers must not occupy the threads of other requests. */
     private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
 

@@ -6,6 +6,7 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.event.KeyValuePair;
 
@@ -29,7 +30,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
         if (event.getThrowableProxy() != null) {
             line.put("error", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
-        return (line.build().toJson() + "\n").getBytes(StandardCharsets.UTF_8);
+        return (SafeLog.escape(line.build().toJson()) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /* The library logs through System.Logger, which has no key-value pairs. Its audit entries end with a JSON object. */

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.FileAppender;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,10 +95,11 @@ public final class Logs {
      * @param details without secrets
      */
     public static void audit(String actor, String action, Map<String, String> details) {
-        LoggingEventBuilder event = LoggerFactory.getLogger(AUDIT).atInfo().addKeyValue("actor", actor);
+        LoggingEventBuilder event = LoggerFactory.getLogger(AUDIT).atInfo().addKeyValue("actor",
+                SafeLog.shorten(actor, SafeLog.MAX_VALUE));
         for (Map.Entry<String, String> detail : details.entrySet()) {
-            event = event.addKeyValue(detail.getKey(), detail.getValue());
+            event = event.addKeyValue(detail.getKey(), SafeLog.shorten(detail.getValue(), SafeLog.MAX_VALUE));
         }
-        event.log(action);
+        event.log(SafeLog.message(action));
     }
 }

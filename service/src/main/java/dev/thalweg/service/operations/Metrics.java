@@ -2,6 +2,7 @@ package dev.thalweg.service.operations;
 
 import dev.thalweg.embedded.internal.ClusterMeters;
 import dev.thalweg.embedded.internal.ServiceMeters;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.TokenError;
@@ -122,8 +123,8 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
     public void failed(DocumentKey document, String message, Throwable cause) {
         meters.failed(document, message, cause);
         if (FailureLog.SHARED.isNew(message, cause)) {
-            LOG.atError().setCause(cause).addKeyValue("tenant", document.tenantId())
-                    .addKeyValue("document", document.documentId()).log(message);
+            LOG.atError().setCause(SafeLog.failure(cause)).addKeyValue("tenant", document.tenantId())
+                    .addKeyValue("document", document.documentId()).log(SafeLog.message(message));
         }
     }
 

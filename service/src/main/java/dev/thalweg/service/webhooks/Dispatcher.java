@@ -1,5 +1,6 @@
 package dev.thalweg.service.webhooks;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.operations.Metrics;
 import java.net.URI;
 import java.sql.SQLException;
@@ -17,7 +18,7 @@ final class Dispatcher {
     /** Maximum number of requests at the same time. */
     static final int MAX_SENDING = 64;
 
-    private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Dispatcher.class);
     /* A slow receiver does not delay the events of others. */
     private static final int MAX_PER_WEBHOOK = 8;
     private static final long FIRST_DELAY = 5000;

@@ -3,6 +3,7 @@ package dev.thalweg.service.webhooks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * document. The same happens when a client opens the document at another service first.
  */
 final class DocumentEvents implements ServerMonitor {
-    private static final System.Logger LOG = System.getLogger(DocumentEvents.class.getName());
+    private static final System.Logger LOG = SafeLog.of(DocumentEvents.class);
     /* A document that is not created after this time never will be. */
     private static final long CREATION_MILLIS = 60_000;
     private static final int MAX_CHANGES = 500;

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.server.ServerMonitor;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and stays there until the document is reported as idle. Whoever adopts it asks the document for its size.
  */
 final class LocalFirstEvents implements ServerMonitor {
-    private static final System.Logger LOG = System.getLogger(LocalFirstEvents.class.getName());
+    private static final System.Logger LOG = SafeLog.of(LocalFirstEvents.class);
     /* A write that has no result after this time has failed. */
     private static final long WRITE_MILLIS = 300_000;
     private static final long ASK_AGAIN_MILLIS = 5000;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.webhooks;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.storage.DocumentStore;
@@ -32,7 +33,7 @@ public final class Webhooks implements AutoCloseable {
     /** The name of the routes below a tenant. */
     public static final String PATH = "webhooks";
 
-    private static final System.Logger LOG = System.getLogger(Webhooks.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Webhooks.class);
     private static final int STOP_SECONDS = 10;
     private static final int HEARTBEATS = 10;
     private static final long FAILED_MILLIS = 60_000;

@@ -46,7 +46,7 @@ class ModuleDependenciesTest {
             Map.entry("integrations/jackson", Set.of("core/base")),
             Map.entry("server", and("jvm")),
             Map.entry("server-stub", and("server", "jvm", "integrations/richtext")),
-            Map.entry("service/cluster", and("server")),
+            Map.entry("service/cluster", and("server", "jvm")),
             Map.entry("service/embedded", and("server", "jvm", "jvm/journals", "service/cluster")),
             Map.entry("service", and("server", "jvm", "jvm/journals", "service/cluster", "service/embedded")),
             Map.entry("integrations/spring", and("jvm", "server", "service/embedded", "integrations/jackson")),
@@ -69,6 +69,14 @@ class ModuleDependenciesTest {
     void allModulesAreCompiled() {
         Set<String> seen = CLASSES.stream().flatMap(type -> module(type).stream()).collect(Collectors.toSet());
         assertThat(seen).containsAll(ARROWS.keySet());
+    }
+
+    /** The audit log escapes its entries itself, and RichTexts logs only numbers. */
+    @Test
+    void loggersEscapeTheTextOfUsers() {
+        noClasses().that().haveNameNotMatching(".*\\.(SafeLog|AuditLog|RichTexts)").should()
+                .callMethod(System.class, "getLogger", String.class).because("SafeLog.of returns a logger that does")
+                .check(CLASSES);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ThalwegServer;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
@@ -59,7 +60,7 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
                 }
             } catch (IOException | ServletException | RuntimeException e) {
                 // After a client has disconnected, Tomcat ends the request itself, and any use of it throws.
-                logger.debug("A request to the Thalweg service was not completed", e);
+                logger.debug("A request to the Thalweg service was not completed", SafeLog.failure(e));
             }
         });
     }
@@ -83,7 +84,7 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
                 forwarded.copyBody(response.getOutputStream());
             }
         } catch (IOException e) {
-            logger.debug("A request to the Thalweg service has failed", e);
+            logger.debug("A request to the Thalweg service has failed", SafeLog.failure(e));
             if (!response.isCommitted()) {
                 response.reset();
                 unavailable(response);

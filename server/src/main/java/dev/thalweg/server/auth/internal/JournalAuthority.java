@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the revocations of a service without accounts in its journal, one JSON object per record. */
 public final class JournalAuthority implements Authority, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(JournalAuthority.class.getName());
+    private static final System.Logger LOG = SafeLog.of(JournalAuthority.class);
     /* The streams of documents have a slash in their names. */
     private static final String STREAM = "revocations";
     private static final int PAGE = 1000;

@@ -2,6 +2,7 @@ package dev.thalweg.server.session.internal;
 
 import dev.thalweg.container.internal.GarbageState;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * summary that it writes when the last client has left a document. Thread-safe.
  */
 public final class CollectionControl {
-    private static final System.Logger LOG = System.getLogger(CollectionControl.class.getName());
+    private static final System.Logger LOG = SafeLog.of(CollectionControl.class);
 
     private final DocumentStore store;
     /* Zero while nothing is removed. */

@@ -1,5 +1,6 @@
 package dev.thalweg.server.session.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
 public final class FailureLog {
     /** For the log of this process. */
     public static final FailureLog SHARED = new FailureLog(CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES),
-            summary -> System.getLogger(FailureLog.class.getName()).log(System.Logger.Level.ERROR, summary));
+            summary -> SafeLog.of(FailureLog.class).log(System.Logger.Level.ERROR, summary));
 
     private static final int MAX_CAUSES = 1000;
     private static final int MAX_EXAMPLES = 5;

@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,7 @@ public final class WriteHealth implements AutoCloseable {
     /** The time in milliseconds after which a write that still waits is a problem. */
     public static final long PATIENCE_MILLIS = 15_000;
 
-    private static final System.Logger LOG = System.getLogger(WriteHealth.class.getName());
+    private static final System.Logger LOG = SafeLog.of(WriteHealth.class);
     private static final int PROBE_MILLIS = 1000;
 
     private final String name;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.event.Logging;
 import org.apache.pekko.stream.Materializer;
@@ -25,6 +26,6 @@ public final class ClusterLog extends AbstractActor {
 
     private static void log(System.Logger.Level level, Logging.LogEvent event,
             @org.jspecify.annotations.Nullable Throwable cause) {
-        System.getLogger(event.logClass().getName()).log(level, String.valueOf(event.message()), cause);
+        SafeLog.of(event.logClass()).log(level, String.valueOf(event.message()), cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.server.session.Loop;
 import io.netty.bootstrap.Bootstrap;
@@ -20,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * node. It also handles connections of clients: each message would otherwise wake a second thread.
  */
 final class ClusterLoop implements Loop, Executor {
-    private static final System.Logger LOG = System.getLogger(ClusterLoop.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ClusterLoop.class);
 
     private final EventLoop events;
     private final boolean epoll;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.cluster.internal.NodeAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,7 +9,7 @@ import java.util.TreeSet;
 
 /** The nodes that an operator has listed. */
 final class ListedNodes {
-    private static final System.Logger LOG = System.getLogger(ListedNodes.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ListedNodes.class);
 
     private final List<String> listed;
 

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.cluster.internal.ClusterStatus;
 import dev.thalweg.service.cluster.internal.NodeAddress;
@@ -53,7 +54,7 @@ final class Membership implements AutoCloseable {
         Set<String> members();
     }
 
-    private static final System.Logger LOG = System.getLogger(Membership.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Membership.class);
     private static final int STEP_SECONDS = 2;
     /* The number of steps after which an attempt to join the same nodes is repeated. */
     private static final int PATIENCE = 5;

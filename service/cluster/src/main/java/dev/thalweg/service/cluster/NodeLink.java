@@ -1,6 +1,7 @@
 package dev.thalweg.service.cluster;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -164,7 +165,7 @@ final class NodeLink {
         try {
             read(in);
         } catch (ProtocolException | RuntimeException e) {
-            System.getLogger(NodeLink.class.getName()).log(System.Logger.Level.ERROR,
+            SafeLog.of(NodeLink.class).log(System.Logger.Level.ERROR,
                     "A message of another node cannot be handled", e);
             lose();
         }

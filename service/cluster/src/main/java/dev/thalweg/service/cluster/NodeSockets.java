@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.cluster.internal.NodeAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * handshake, so that its port is as protected as this one.
  */
 final class NodeSockets implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(NodeSockets.class.getName());
+    private static final System.Logger LOG = SafeLog.of(NodeSockets.class);
     /** The first bytes of a connection that is not encrypted. */
     static final int MAGIC = 0x5448_5747;
     /** The first bytes of a connection on which a TLS handshake follows. */

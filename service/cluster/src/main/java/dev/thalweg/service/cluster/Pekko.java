@@ -2,6 +2,7 @@ package dev.thalweg.service.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.cluster.internal.NodeAddress;
 import java.net.InetAddress;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Configures, starts and stops the actor system of a node. */
 final class Pekko {
-    private static final System.Logger LOG = System.getLogger(ServiceCluster.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ServiceCluster.class);
     private static final String NAME = "thalweg";
     private static final String ARTERY = "pekko.remote.artery.";
 

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  * after it, a node that is still cut off would get it, too. So each decision is stored instead.
  */
 final class RemovalLease extends Lease {
-    private static final System.Logger LOG = System.getLogger(RemovalLease.class.getName());
+    private static final System.Logger LOG = SafeLog.of(RemovalLease.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /** Passes the database through Pekko, which creates the lease. */

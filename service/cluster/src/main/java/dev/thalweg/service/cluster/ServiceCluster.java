@@ -2,6 +2,7 @@ package dev.thalweg.service.cluster;
 
 import com.typesafe.config.Config;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.server.session.DocumentHost;
 import dev.thalweg.server.storage.DocumentKey;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * the cluster was created by a release without encryption.
  */
 public final class ServiceCluster implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(ServiceCluster.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ServiceCluster.class);
     private static final int REMOVED = 70;
     private static final int BEAT_MILLIS = 500;
     /* A process that was suspended for so long may have been replaced. */

@@ -1,5 +1,6 @@
 package dev.thalweg.service.cluster;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.DocumentKey;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +45,7 @@ final class Sharding {
                             return key.tenantId() + '\n' + key.documentId();
                         } catch (IllegalArgumentException e) {
                             // Pekko would restart the region, and ignores the request after null.
-                            System.getLogger(Sharding.class.getName()).log(System.Logger.Level.ERROR, e.getMessage());
+                            SafeLog.of(Sharding.class).log(System.Logger.Level.ERROR, e.getMessage());
                             return null;
                         }
                     }

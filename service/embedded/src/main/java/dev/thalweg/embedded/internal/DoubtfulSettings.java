@@ -1,5 +1,6 @@
 package dev.thalweg.embedded.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Warns about values that are valid, but probably mean something else than their author intended. */
 public final class DoubtfulSettings {
-    private static final System.Logger LOG = System.getLogger(DoubtfulSettings.class.getName());
+    private static final System.Logger LOG = SafeLog.of(DoubtfulSettings.class);
     /* Durations ignore the case of their units, but ISO 8601 and backup programs write months like this. */
     private static final Pattern MONTHS = Pattern.compile("\\s*\\+?([\\d.,]+)\\h*M\\s*");
     private static final Pattern UNEXPANDED = Pattern.compile("(?:^|(?<=[/\\\\]))~(?=$|[/\\\\])|\\$\\{[^}]*}");

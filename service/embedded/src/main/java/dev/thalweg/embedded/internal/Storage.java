@@ -1,6 +1,7 @@
 package dev.thalweg.embedded.internal;
 
 import dev.thalweg.journals.SqlJournal;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.server.storage.ManagedStore;
@@ -76,7 +77,7 @@ public final class Storage implements AutoCloseable {
             Path localFirst = folder.resolve(DataFolder.LOCAL_FIRST);
             PrivateFolder.prepare(localFirst);
             return FileJournal.open(localFirst,
-                    (file, from, length, reason) -> System.getLogger(Storage.class.getName())
+                    (file, from, length, reason) -> SafeLog.of(Storage.class)
                             .log(System.Logger.Level.WARNING, file + ", byte " + from + ": " + reason));
         }, accounts(folder), null);
     }
@@ -137,7 +138,7 @@ public final class Storage implements AutoCloseable {
             statement.execute("DO $$ BEGIN PERFORM pg_advisory_xact_lock(" + INDEXING + "); CREATE INDEX IF NOT EXISTS"
                     + " thalweg_stream_order ON thalweg_stream (name COLLATE \"C\"); END $$");
         } catch (SQLException e) {
-            System.getLogger(Storage.class.getName()).log(System.Logger.Level.WARNING,
+            SafeLog.of(Storage.class).log(System.Logger.Level.WARNING,
                     "Lists of documents may be slow, because an index cannot be created: {0}", e.getMessage());
         }
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * append that is already the last one is recognized by its message.
  */
 final class PostgresCommits implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(PostgresCommits.class.getName());
+    private static final System.Logger LOG = SafeLog.of(PostgresCommits.class);
     private static final int RETRY_MILLIS = 200;
 
     private final Opener opener;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.postgres.internal.LoginSource;
 import dev.thalweg.service.postgres.internal.LongTransaction;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * such as PgBouncer, and are replaced after a switchover.
  */
 public final class PostgresDatabase implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(PostgresDatabase.class.getName());
+    private static final System.Logger LOG = SafeLog.of(PostgresDatabase.class);
     private static final int START_SECONDS = 60;
     /* A release does not start if this history has a migration that it does not know. */
     private static final String MIGRATIONS = "classpath:dev/thalweg/service/postgres/migrations";

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.IdentityHashMap;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * while there is reason for doubt.
  */
 final class ServerWatch implements Connections.Observer, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(ServerWatch.class.getName());
+    private static final System.Logger LOG = SafeLog.of(ServerWatch.class);
     private static final int CHECK_MILLIS = 1000;
     private static final int ANSWER_SECONDS = 2;
 

@@ -1,6 +1,7 @@
 package dev.thalweg.service.retention;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * summary of that age.
  */
 public final class Retention implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Retention.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Retention.class);
     private static final int PAGE = 1000;
     private static final long STOP_MILLIS = 10_000;
     /* The number of runs per retention time, which data can therefore exceed by a thirtieth. */

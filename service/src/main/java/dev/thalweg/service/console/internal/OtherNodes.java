@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.accounts.Secrets;
 import java.sql.SQLException;
@@ -22,7 +23,7 @@ public final class OtherNodes {
     /** How often each node must call {@link #respond}. */
     public static final int INTERVAL_MILLIS = 250;
 
-    private static final System.Logger LOG = System.getLogger(OtherNodes.class.getName());
+    private static final System.Logger LOG = SafeLog.of(OtherNodes.class);
     private static final int POLL_MILLIS = 50;
     private static final long ABANDONED_MILLIS = 600_000;
 

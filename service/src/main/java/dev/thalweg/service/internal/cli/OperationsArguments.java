@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.TlsFiles;
 import dev.thalweg.service.operations.Logs;
 import dev.thalweg.service.operations.Metrics;
@@ -69,7 +70,7 @@ final class OperationsArguments {
         if (format == Logs.Format.TEXT) {
             System.err.println(notice);
         } else {
-            System.getLogger("dev.thalweg.service.Main").log(System.Logger.Level.INFO, notice);
+            SafeLog.of("dev.thalweg.service.Main").log(System.Logger.Level.INFO, notice);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.server.http.internal.rest.AuthoredContent;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
@@ -206,7 +207,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
 
     /* Logs a failure, and returns the message for the caller. */
     private static String incomplete(DocumentKey key, Exception cause) {
-        System.getLogger(Erasures.class.getName()).log(System.Logger.Level.ERROR,
+        SafeLog.of(Erasures.class).log(System.Logger.Level.ERROR,
                 "cannot change the history of " + key, cause);
         return "The history of " + key.documentId() + INCOMPLETE;
     }

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.lz4.Lz4Frame;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.storage.Blobs;
@@ -55,7 +56,7 @@ final class PackedEdits {
                 add(new Part(message, contents));
             }
         } catch (ProtocolException | IllegalArgumentException undecodable) {
-            System.getLogger(PackedEdits.class.getName()).log(System.Logger.Level.DEBUG, "An edit cannot be decoded",
+            SafeLog.of(PackedEdits.class).log(System.Logger.Level.DEBUG, "An edit cannot be decoded",
                     undecodable);
         }
     }

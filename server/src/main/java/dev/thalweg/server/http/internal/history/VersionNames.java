@@ -4,6 +4,7 @@ import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
@@ -156,7 +157,7 @@ final class VersionNames {
         try {
             new UnusedObjects(store, key).deleteSummary(tree);
         } catch (ProtocolException e) {
-            System.getLogger(VersionNames.class.getName()).log(System.Logger.Level.DEBUG,
+            SafeLog.of(VersionNames.class).log(System.Logger.Level.DEBUG,
                     "The retention deletes the rest of an incomplete version of {0}: {1}", key, e.getMessage());
         }
     }

@@ -2,9 +2,11 @@ package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.storage.DocumentKey;
@@ -24,6 +26,7 @@ public final class AuditLog {
         JsonObject run() throws Refusal, ProtocolException, StoreException;
     }
 
+    /* A SafeLog would cut off the end of a long entry. Here each value is shortened, so that the JSON stays valid. */
     private static final System.Logger LOG = System.getLogger("audit");
     /* The other members of a request are not recorded, such as the name of a version or a user. */
     private static final List<String> ARGUMENTS = List.of("sequenceNumber", "except", "id", "newId",
@@ -108,6 +111,19 @@ public final class AuditLog {
     }
 
     private static void write(String action, JsonObject.Builder entry) {
-        LOG.log(System.Logger.Level.INFO, action + " " + entry.build().toJson());
+        JsonObject whole = entry.build();
+        JsonObject.Builder bounded = JsonObject.builder();
+        for (int i = 0; i < whole.size(); i++) {
+            bounded.put(whole.name(i), shorten(whole.value(i)));
+        }
+        LOG.log(System.Logger.Level.INFO, action + " " + SafeLog.escape(bounded.build().toJson()));
+    }
+
+    private static JsonValue shorten(JsonValue value) {
+        if (value instanceof JsonString text) {
+            return JsonValue.of(SafeLog.shorten(text.value(), SafeLog.MAX_VALUE));
+        }
+        String json = value.toJson();
+        return json.length() <= SafeLog.MAX_MESSAGE ? value : JsonValue.of(SafeLog.shorten(json, SafeLog.MAX_MESSAGE));
     }
 }

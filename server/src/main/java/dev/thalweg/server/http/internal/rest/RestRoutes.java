@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.rules.internal.EditAuthor;
@@ -136,7 +137,7 @@ public final class RestRoutes {
         } catch (StoreException | StagedObjects.ReadFailure e) {
             String message = "cannot respond to " + request.method() + " " + String.join("/", path);
             if (FailureLog.SHARED.isNew(message, e)) {
-                System.getLogger(RestRoutes.class.getName()).log(System.Logger.Level.ERROR, message, e);
+                SafeLog.of(RestRoutes.class).log(System.Logger.Level.ERROR, message, e);
             }
             String problem = store.full();
             if (problem != null) {

@@ -1,5 +1,6 @@
 package dev.thalweg.server.http.internal.socket;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.ServerLimits;
 import dev.thalweg.server.auth.TokenCheck;
@@ -31,7 +32,7 @@ public record SocketContext(ServerLimits limits, Budgets budgets, TokenCheck tok
                 task.run();
             } catch (RuntimeException | Error e) {
                 if (!fatal.check(e)) {
-                    System.getLogger(SocketContext.class.getName()).log(System.Logger.Level.ERROR,
+                    SafeLog.of(SocketContext.class).log(System.Logger.Level.ERROR,
                             "A request of a WebSocket failed", e);
                 }
             }

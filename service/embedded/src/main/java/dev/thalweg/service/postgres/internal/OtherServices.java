@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.Connection;
@@ -25,7 +26,7 @@ import javax.sql.DataSource;
  * to a running service: one that was killed leaves its row behind. A lock would not work through a pooler.
  */
 public final class OtherServices implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(OtherServices.class.getName());
+    private static final System.Logger LOG = SafeLog.of(OtherServices.class);
     private static final int RENEW_SECONDS = 2;
     private static final int RECENT_SECONDS = 2 * RENEW_SECONDS;
     private static final int POLL_MILLIS = 200;

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres.internal;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import javax.sql.DataSource;
  * statistics of these columns.
  */
 public final class Statistics {
-    private static final System.Logger LOG = System.getLogger(Statistics.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Statistics.class);
     /* Giving a column the type that it has deletes its statistics without rewriting it, but resets its storage. */
     private static final String CHANGES = """
             SELECT format('ALTER TABLE %I ALTER %I SET STATISTICS 0', relname, a.attname)

@@ -7,6 +7,7 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * connects to each as a reader, and leaves. In a cluster, the connection finds the owner, and it stores nothing.
  */
 public final class CollectionScan implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(CollectionScan.class.getName());
+    private static final System.Logger LOG = SafeLog.of(CollectionScan.class);
     private static final String USER = "thalweg-service";
     private static final int PAGE = 1000;
     /* The number of scans per time, which a part can therefore exceed by about a thirtieth. */
