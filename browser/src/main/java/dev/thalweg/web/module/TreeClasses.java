@@ -2,6 +2,8 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.internal.TreeKernel;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
@@ -140,10 +142,10 @@ final class TreeClasses {
         return place;
     }
 
-    /* For forms; see Restores.creates. */
+    /* For forms; see TreeKernel.createNext. */
     private static void creates(@Nullable TreeNode node, JSObject next) {
-        if (node != null) {
-            ChannelDriver.restores(node.tree()).creates = !Js.absent(next);
+        if (node != null && ChannelDriver.positional(node.tree()) instanceof TreeKernel kernel) {
+            kernel.createNext(!Js.absent(next));
         }
     }
 

@@ -9,11 +9,12 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Coordinating;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.internal.RepeatingKernel;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -364,13 +365,10 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     @Override
     public void submit(JsonValue contents, ChannelOperation operation) {
-        Restores restores = ChannelDriver.restores(Objects.requireNonNull(object));
-        int undoes = restores.undoes;
-        // Listeners run afterwards, and their edits are no undos.
-        restores.undoes = 0;
+        int undoes = ChannelDriver.currentEdit(Objects.requireNonNull(object)).takeUndoes();
         // The other data structures with undos write their own marks.
         JsonValue marked = undoes > 0 && operation.repeatable(false) && contents instanceof JsonObject json
-                ? json.with(Restores.UNDOES, JsonValue.of(undoes)) : contents;
+                ? json.with(EditContext.UNDOES, JsonValue.of(undoes)) : contents;
         add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false));
     }
 
@@ -521,7 +519,9 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
                 add(new PendingOp.Edit(this, repeating.resubmit(edit.operation()), edit.knownText(), edit.undoes(),
                         true));
             } else {
-                ChannelDriver.restores(structure).undoing(edit.undoes(),
+                UndoKernel<?> kernel = ChannelDriver.undoKernel(structure);
+                int undoes = kernel == null ? edit.undoes() : kernel.undoes(edit.operation(), edit.undoes());
+                ChannelDriver.currentEdit(structure).undoing(undoes,
                         () -> structure.driver().resubmit(edit.operation()));
             }
             String refusal = repeating == null ? null : repeating.takeRefusal(edit.operation());

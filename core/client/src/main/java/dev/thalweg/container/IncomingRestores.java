@@ -6,6 +6,7 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.protocol.Client;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ final class IncomingRestores {
         wasCaughtUp = true;
     }
 
-    /** See {@link Restores#reconciliation}. Must be called while the tasks of listeners are delayed. */
+    /** See {@link UndoKernel#reconcile}. Must be called while the tasks of listeners are delayed. */
     boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
@@ -63,7 +64,7 @@ final class IncomingRestores {
             return false;
         }
         boolean[] changed = {false};
-        Runnable task = () -> changed[0] = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+        Runnable task = () -> changed[0] = ChannelDriver.reconcile(object).changed();
         if (overtaken.remove(object) && channel.recognizes()) {
             // In a tree, a pending removal can pass to a copy in which the user has worked.
             container.submissions.returns.rearrange(channel, task);
@@ -80,7 +81,7 @@ final class IncomingRestores {
             SharedObject<?, ?> object = edited(channel);
             if (object != null && ChannelDriver.positional(object) instanceof Survivors.Source source) {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
-                var unused = ChannelDriver.restores(object).reconciliation.getAsBoolean();
+                var unused = ChannelDriver.reconcile(object);
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
             } else if (container.store != null) {
                 // The store is about to forget what was concurrent to an undo. No position depends on that undo.
@@ -95,11 +96,9 @@ final class IncomingRestores {
 
     /** Tells the application if a copy without a name may have doubled content, or separated typed text from its place. */
     void report(Channel channel, SharedObject<?, ?> object) {
-        Restores restores = ChannelDriver.restores(object);
-        if (restores.doubled || restores.replaced) {
-            String reason = restores.doubled ? Returns.DOUBLED : Returns.REPLACED;
-            restores.doubled = false;
-            restores.replaced = false;
+        Restores.Notice notice = ChannelDriver.restores(object).takeNotice();
+        if (notice != null) {
+            String reason = notice == Restores.Notice.DOUBLED ? Returns.DOUBLED : Returns.REPLACED;
             container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
         }
     }

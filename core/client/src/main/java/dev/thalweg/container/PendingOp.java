@@ -46,7 +46,7 @@ sealed interface PendingOp {
      * An operation of a DDS.
      *
      * @param knownText the envelope, or an earlier one if it is late
-     * @param undoes    see {@link dev.thalweg.dds.internal.Restores#undoes}
+     * @param undoes    see {@link dev.thalweg.dds.internal.EditContext#undoes}
      * @param late      whether it is only encoded when its text is needed
      */
     record Edit(Channel owner, ChannelOperation operation, String knownText, int undoes, boolean late)

@@ -7,8 +7,8 @@ import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
-import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -114,7 +114,7 @@ final class RecentCopies {
     @Nullable
     Problem checkApplied(Operation operation, int reference) {
         JsonObject edit = operation.edit();
-        DeletingKernel kernel = edit != null && edit.has(Restores.YIELDS) ? kernel(operation.path()) : null;
+        DeletingKernel kernel = edit != null && edit.has(EditContext.YIELDS) ? kernel(operation.path()) : null;
         return kernel != null && (kernel.hasOverwritten() || missesSummarized(operation, reference)) ? OUTDATED : null;
     }
 
@@ -188,7 +188,7 @@ final class RecentCopies {
     /* Only clients that can rebase their undos mark them. */
     private boolean bringsBack(Operation operation, List<Original> names) {
         JsonObject edit = operation.edit();
-        return edit != null && (!names.isEmpty() || edit.has(Restores.UNDOES) || restores(operation));
+        return edit != null && (!names.isEmpty() || edit.has(EditContext.UNDOES) || restores(operation));
     }
 
     /* A move brings back a node that another client has removed concurrently. */

@@ -52,12 +52,15 @@ final class StashedEdits {
         }
     }
 
-    private static boolean restore(SharedObject<?, ?> object, JsonValue edit, int undoes) throws ProtocolException {
-        ChannelDriver.restores(object).undoes = undoes;
-        try {
-            return ChannelDriver.restore(object, edit);
-        } finally {
-            ChannelDriver.restores(object).undoes = 0;
-        }
+    private static boolean restore(SharedObject<?, ?> object, JsonValue edit, int undoes) {
+        boolean[] restored = {false};
+        ChannelDriver.currentEdit(object).undoing(undoes, () -> {
+            try {
+                restored[0] = ChannelDriver.restore(object, edit);
+            } catch (ProtocolException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+        });
+        return restored[0];
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.undo;
 
 import dev.thalweg.dds.counter.CounterOperation;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
@@ -101,8 +102,7 @@ final class CounterTracker extends Tracker<CounterOperation> {
         private @Nullable Reason add(long difference, List<Runnable> back) {
             Undoable reverted = last;
             Undoable next = new Undoable(restores);
-            restores.reverted = reverted;
-            restores.undoing(reverted.start(),
+            currentEdit.with(EditContext.reverting(reverted),
                     () -> perform(new PendingIncrement(next), () -> counter.increment(difference)));
             next.reverts(reverted);
             last = next;

@@ -1,10 +1,12 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.map.MapOperation;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,7 @@ final class MapTracker extends KeyedTracker<MapOperation> {
         for (String key : operation instanceof MapOperation.Set set ? List.of(set.key())
                 : operation instanceof MapOperation.Delete delete ? List.of(delete.key()) : locations()) {
             WriteHistory history = history(key);
-            JsonValue value = restores.sequenced.apply(key);
+            JsonValue value = Objects.requireNonNull(ChannelDriver.undoKernel(map)).sequencedValue(key);
             if (history == null || !history.withdrawUntracked(
                     operation instanceof MapOperation.Set set ? set.value() : null, value)) {
                 remote(key, value);
@@ -90,7 +92,7 @@ final class MapTracker extends KeyedTracker<MapOperation> {
         // The return to a write that is still pending counts as a new write.
         WriteHistory history = requireHistory(location);
         boolean pending = history.top.operation != null || history.top == history.untracked;
-        restores.undoing(history.restoredByUndo && !pending ? Integer.MAX_VALUE : 0, () -> {
+        currentEdit.undoing(history.restoredByUndo && !pending ? Integer.MAX_VALUE : 0, () -> {
             if (value == null) {
                 map.delete(location);
             } else {

@@ -1,6 +1,6 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.List;
@@ -32,7 +32,7 @@ abstract class RevertiblePart<R> extends Part {
     abstract void revert(R revertible, Consumer<R> next);
 
     /** Called if that has made no operation. A redo must not revert the edit that an undo has skipped. */
-    void skipped() {
+    void skipped(Reason reason) {
         discard.accept(last);
     }
 
@@ -45,27 +45,21 @@ abstract class RevertiblePart<R> extends Part {
     final @Nullable Reason revert(List<Runnable> back) {
         discardReplaced();
         R reverted = last;
-        Restores restores = tracker.restores;
-        restores.yields = true;
-        restores.yielded = false;
-        try {
-            revert(reverted, next -> {
-                replaced = reverted;
-                last = next;
-                back.add(() -> {
-                    discard.accept(next);
-                    last = reverted;
-                    replaced = null;
-                });
+        boolean yielded = tracker.currentEdit.with(EditContext.YIELDING, () -> revert(reverted, next -> {
+            replaced = reverted;
+            last = next;
+            back.add(() -> {
+                discard.accept(next);
+                last = reverted;
+                replaced = null;
             });
-        } finally {
-            restores.yields = false;
-        }
+        }));
         if (replaced != null) {
             return null;
         }
-        skipped();
-        return restores.yielded ? Reason.OVERWRITTEN : Reason.GONE;
+        Reason reason = yielded ? Reason.OVERWRITTEN : Reason.GONE;
+        skipped(reason);
+        return reason;
     }
 
     @Override

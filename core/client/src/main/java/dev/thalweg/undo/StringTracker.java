@@ -22,7 +22,7 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
         boolean grouped = fromEditor && !manager.inTransaction();
         // Listeners run during the submission. Their edits are ordinary edits of the application.
         fromEditor = false;
-        if ((grouped && group == null) || operation.movesAnchor() || restores.editorUndoes) {
+        if ((grouped && group == null) || operation.movesAnchor() || currentEdit.context().editorUndoes()) {
             return new PendingEdit();
         }
         Step step = grouped && group != null ? manager.step(group) : manager.step();

@@ -3,6 +3,7 @@ package dev.thalweg.undo;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import java.util.ArrayDeque;
@@ -21,6 +22,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
     final UndoRedoStackManager manager;
     final SharedObject<? extends O, ?> channel;
     final Restores restores;
+    final CurrentEdit currentEdit;
     private final ArrayDeque<PendingEdit> pendingEdits = new ArrayDeque<>();
     /* Includes those of them that undo, redo or repair something. */
     private final ArrayDeque<PendingEdit> reverts = new ArrayDeque<>();
@@ -76,6 +78,7 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         this.manager = manager;
         this.channel = channel;
         restores = ChannelDriver.restores(channel);
+        currentEdit = ChannelDriver.currentEdit(channel);
     }
 
     /** Records how to undo an operation of the application. */

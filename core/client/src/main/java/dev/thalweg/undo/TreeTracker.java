@@ -6,6 +6,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -115,9 +116,9 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         }
 
         @Override
-        void skipped() {
+        void skipped(Reason reason) {
             // A schema change of another client may have dropped the edit. If released, it would count as withdrawn.
-            overwritten |= restores.yielded;
+            overwritten |= reason == Reason.OVERWRITTEN;
         }
 
         @Override

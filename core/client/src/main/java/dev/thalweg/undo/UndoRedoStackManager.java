@@ -435,10 +435,10 @@ public final class UndoRedoStackManager {
     }
 
     private static Subscription tracked(Tracker<?> tracker, Subscription subscription) {
-        tracker.restores.recorder = tracker::recordRestore;
+        tracker.restores.recordWith(tracker::recordRestore);
         return () -> {
             if (!tracker.closed) {
-                tracker.restores.recorder = null;
+                tracker.restores.recordWith(null);
             }
             tracker.closed = true;
             subscription.cancel();

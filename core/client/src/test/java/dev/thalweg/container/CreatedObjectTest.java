@@ -12,6 +12,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
@@ -81,7 +82,7 @@ class CreatedObjectTest {
     }
 
     private static void create(Container container, TreeNode parent, String key, TreeContent content) {
-        ChannelDriver.restores(parent.tree()).creates = true;
+        ((TreeKernel) ChannelDriver.positional(parent.tree())).createNext(true);
         parent.set(key, content);
         container.flush();
     }
@@ -93,7 +94,7 @@ class CreatedObjectTest {
     /* A form inserts the elements in the same transaction. */
     private void createWithTag(String street) {
         own.runTransaction(() -> {
-            ChannelDriver.restores(form(own).tree()).creates = true;
+            ((TreeKernel) ChannelDriver.positional(form(own).tree())).createNext(true);
             form(own).set("address", newAddress(street, "", null));
             address(own).get("tags").insert(0, List.of(TreeContent.of("mine")));
         });

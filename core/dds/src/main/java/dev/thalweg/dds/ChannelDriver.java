@@ -1,10 +1,12 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.RetainingKernel;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -120,6 +122,21 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     /** Returns the restores that have changed a DDS. Internal. */
     static Restores restores(SharedObject<?, ?> object) {
         return object.restores();
+    }
+
+    /** Returns what has the context of a DDS's edits. Internal. */
+    static CurrentEdit currentEdit(SharedObject<?, ?> object) {
+        return object.currentEdit();
+    }
+
+    /** Calls {@link UndoKernel#reconcile}, and notifies listeners after the current message. Internal. */
+    static UndoKernel.Reconciled<?> reconcile(SharedObject<?, ?> object) {
+        return object.reconcilePending();
+    }
+
+    /** Returns the kernel of a DDS that adapts its pending edits to undos and restores, otherwise null. Internal. */
+    static @Nullable UndoKernel<?> undoKernel(SharedObject<?, ?> object) {
+        return object.kernel() instanceof UndoKernel<?> kernel ? kernel : null;
     }
 
     /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */

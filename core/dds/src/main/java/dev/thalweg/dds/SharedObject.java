@@ -1,7 +1,9 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonDepth;
@@ -40,6 +42,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
     private final Listeners<E> listeners = new Listeners<>();
     private @Nullable ChannelHost host;
     private @Nullable OperationObserver<? super O> observer;
+    private final CurrentEdit currentEdit = new CurrentEdit();
     private @Nullable Restores restores;
     private boolean closed;
 
@@ -100,6 +103,20 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
             restores = new Restores();
         }
         return restores;
+    }
+
+    final CurrentEdit currentEdit() {
+        return currentEdit;
+    }
+
+    @SuppressWarnings("unchecked") // A kernel has one type of events.
+    final UndoKernel.Reconciled<E> reconcilePending() {
+        if (!(kernel instanceof UndoKernel<?>)) {
+            return new UndoKernel.Reconciled<>(false, List::of);
+        }
+        UndoKernel.Reconciled<E> result = ((UndoKernel<E>) kernel).reconcile();
+        afterMessage(() -> tell(result.events().get()));
+        return result;
     }
 
     final Kernel<O, E> kernel() {

@@ -1,6 +1,7 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.restore.internal.MatrixMatch.Cell;
 import dev.thalweg.restore.internal.MatrixMatch.Common;
@@ -39,12 +40,11 @@ final class MatrixRestore {
 
     private static BiConsumer<Integer, Integer> named(SharedMatrix matrix, Origins origins,
             BiConsumer<Integer, Integer> insert) {
-        return (start, count) -> {
-            ChannelDriver.restores(matrix).names = origins::name;
+        return (start, count) -> ChannelDriver.currentEdit(matrix).with(EditContext.restoring(origins::name), () -> {
             for (int from = start, to; from < start + count; from = to) {
                 to = origins.end(from, start + count);
                 insert.accept(from, to - from);
             }
-        };
+        });
     }
 }

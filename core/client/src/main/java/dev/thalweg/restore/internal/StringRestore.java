@@ -1,6 +1,7 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.string.IntervalCollection;
 import dev.thalweg.dds.string.Segment;
@@ -76,8 +77,8 @@ final class StringRestore {
         boolean sameText = earlier.getLength() == string.getLength()
                 && Arrays.stream(restore.kept).noneMatch(position -> position == Alignment.NONE);
         Iterator<@Nullable Original> names = restore.names.iterator();
-        ChannelDriver.restores(string).names = position -> names.hasNext() ? names.next() : null;
-        string.groupOperation(restore.edits);
+        ChannelDriver.currentEdit(string).with(EditContext.restoring(position -> names.hasNext() ? names.next() : null),
+                () -> string.groupOperation(restore.edits));
         // Only an interval that had sides gets them, so the clients of this document can read that.
         string.enable(WriteOption.INTERVAL_STICKINESS);
         before.forEach((label, intervals) -> {

@@ -1,11 +1,13 @@
 package dev.thalweg.dds.counter;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
 import dev.thalweg.dds.counter.CounterOperation.Increment;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.IndependentKernel;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a counter: the sequenced value and the sum of this client's pending increments. Additions
  * commute, so readers see the sum of both.
  */
-final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent> {
+final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent>, UndoKernel<CounterEvent> {
     /** Null until a counter has this kernel. */
     @Nullable
     PendingUndos undos;
@@ -50,7 +52,7 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
 
     @Override
     public CounterOperation read(JsonValue contents) throws ProtocolException {
-        undoes = contents instanceof JsonObject json && json.get(Restores.UNDOES) instanceof JsonNumber number
+        undoes = contents instanceof JsonObject json && json.get(EditContext.UNDOES) instanceof JsonNumber number
                 ? (int) number.value() : 0;
         return CounterOperation.read(contents);
     }
@@ -98,9 +100,9 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
         return incremented(-increment.amount(), true);
     }
 
-    /** See {@link Restores#reconciliation}. Returns the events. */
+    @Override
     @SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
-    List<CounterEvent> reconcile() {
+    public Reconciled<CounterEvent> reconcile() {
         List<Increment> needless = undos == null ? List.of() : undos.takeNeedless();
         List<CounterEvent> events = new ArrayList<>();
         for (int i = needless.isEmpty() ? 0 : pending.size(); i > 0; i--) {
@@ -114,15 +116,17 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
                 pending.add(oldest);
             }
         }
-        return events;
+        return new Reconciled<>(!events.isEmpty(), () -> events);
+    }
+
+    @Override
+    public int undoes(ChannelOperation operation, int previous) {
+        return undos == null ? previous : undos.undoes(operation, previous);
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality")
     public @Nullable CounterOperation resubmit(CounterOperation operation) {
-        if (undos != null) {
-            undos.resubmitting(operation);
-        }
         return dropped.removeIf(each -> each == operation) ? null : operation;
     }
 

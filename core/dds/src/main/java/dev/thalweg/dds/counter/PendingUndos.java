@@ -1,6 +1,9 @@
 package dev.thalweg.dds.counter;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.counter.CounterOperation.Increment;
+import dev.thalweg.dds.internal.CurrentEdit;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.Undoable;
 import java.util.ArrayList;
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingUndos {
     private static final class Undo {
         final Increment increment;
-        /* See Restores.undoes, Restores.count and Restores.reverted. */
+        /* See EditContext and Restores.count. */
         int undoes;
         final int count;
         final @Nullable Undoable reverted;
@@ -23,11 +26,11 @@ final class PendingUndos {
         /* Whether another client has undone the same restore. */
         boolean repeated;
 
-        Undo(Increment increment, Restores restores) {
+        Undo(Increment increment, EditContext context, int count) {
             this.increment = increment;
-            undoes = restores.undoes;
-            count = restores.count();
-            reverted = restores.reverted;
+            undoes = context.undoes();
+            this.count = count;
+            reverted = context.reverted();
         }
 
         /* What it reverts may have been acknowledged since it was made. */
@@ -37,16 +40,18 @@ final class PendingUndos {
     }
 
     private final Restores restores;
+    private final CurrentEdit currentEdit;
     private final List<Undo> undos = new ArrayList<>(0);
 
-    PendingUndos(Restores restores) {
+    PendingUndos(Restores restores, CurrentEdit currentEdit) {
         this.restores = restores;
+        this.currentEdit = currentEdit;
     }
 
     /** Called for each local increment, and again if a withdrawal puts it back. */
     void local(Increment increment, Iterable<Increment> pending) {
-        if (restores.undoes > 0) {
-            Undo undo = new Undo(increment, restores);
+        if (currentEdit.context().undoes() > 0) {
+            Undo undo = new Undo(increment, currentEdit.context(), restores.count());
             List<@Nullable Increment> reverted = new ArrayList<>();
             if (undo.reverted == null && undo.undoes == Integer.MAX_VALUE) {
                 undos.forEach(other -> reverted.add(other.stored));
@@ -76,10 +81,12 @@ final class PendingUndos {
     }
 
     /** Lets a resubmitted undo name the increment that was still pending when it was made. */
-    void resubmitting(CounterOperation increment) {
+    int undoes(ChannelOperation increment, int previous) {
+        int undoes = previous;
         for (Undo undo : undos) {
-            restores.undoes = undo.increment == increment ? undo.target() : restores.undoes;
+            undoes = undo.increment == increment ? undo.target() : undoes;
         }
+        return undoes;
     }
 
     void acknowledged(Increment increment, int sequenceNumber) {
@@ -93,7 +100,9 @@ final class PendingUndos {
         }
         for (int i = 0; i < undos.size(); i++) {
             if (undos.get(i).increment == increment) {
-                restores.doubled |= isNeedless(undos.get(i));
+                if (isNeedless(undos.get(i))) {
+                    restores.report(Restores.Notice.DOUBLED);
+                }
                 // Those before it were rolled back.
                 for (; i >= 0; i--) {
                     undos.remove(i);

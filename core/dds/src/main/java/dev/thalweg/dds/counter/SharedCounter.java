@@ -3,7 +3,6 @@ package dev.thalweg.dds.counter;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
-import java.util.List;
 
 /**
  * A collaborative counter. Every increment is counted exactly once. Local increments apply optimistically.
@@ -22,12 +21,7 @@ public final class SharedCounter extends SharedObject<CounterOperation, CounterE
     private SharedCounter(String id, CounterKernel kernel) {
         super(id, kernel);
         this.kernel = kernel;
-        kernel.undos = new PendingUndos(ChannelDriver.restores(this));
-        ChannelDriver.restores(this).reconciliation = () -> {
-            List<CounterEvent> events = kernel.reconcile();
-            afterMessage(() -> tell(events));
-            return !events.isEmpty();
-        };
+        kernel.undos = new PendingUndos(ChannelDriver.restores(this), ChannelDriver.currentEdit(this));
     }
 
     @Override

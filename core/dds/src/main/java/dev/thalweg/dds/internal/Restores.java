@@ -2,12 +2,8 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
-import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,49 +11,26 @@ import org.jspecify.annotations.Nullable;
  * {@link Undoable}, so that none of them reverts an edit which a restore has reverted already.
  */
 public final class Restores {
-    /** The member with {@link #undoes} in the operations of counters, maps and trees. */
-    public static final String UNDOES = "undoes";
-    /** The member of the operations of trees and matrices that were made with {@link #yields}. */
-    public static final String YIELDS = "yields";
+    /** What a user must be told about a copy without a name. */
+    public enum Notice {
+        /** Both an undo of this client and an edit of another one may have brought back the same content. */
+        DOUBLED,
+        /** A restore has replaced the text, rows or columns that this client has edited meanwhile. */
+        REPLACED
+    }
 
-    /**
-     * Adds a restore of this client's user to an undo stack. It receives each operation before that is applied, and the
-     * commit of a tree afterwards.
-     */
-    public @Nullable Listener<Object> recorder;
-    /**
-     * Adapts the pending edits to what others have brought back, and cancels removals together with their undos. None of
-     * them may be on its way, and all are resubmitted next. Returns whether one may have changed.
-     */
-    public BooleanSupplier reconciliation = () -> false;
-    /** In a map: returns the value of a key without the pending writes. */
-    public Function<String, @Nullable JsonValue> sequenced = key -> null;
-    /** Set when both an undo of this client and an edit of another one may have brought back the same content. */
-    public boolean doubled;
-    /** Set when a restore without names has replaced the text, rows or columns that this client has edited meanwhile. */
-    public boolean replaced;
-    /** While this client makes a restore: returns the name for an insertion at a position. */
-    public IntFunction<@Nullable Original> names = position -> null;
-    /**
-     * If the edit that is being submitted is an undo or a redo, the sequence number of the edit from which it has started;
-     * otherwise 0. It is {@link Integer#MAX_VALUE} if that edit is pending. A store keeps it.
-     */
-    public int undoes;
-    /** Whether the undo or redo that is being made keeps the values that have been written since. Fluid's do not. */
-    public boolean yields;
-    /** Set when it does keep one. */
-    public boolean yielded;
-    /**
-     * Whether the next edit of a tree creates an object or an empty array only to hold content. That goes to the node of the
-     * same type that another client has created there first.
-     */
-    public boolean creates;
-    /** The increment that is being undone or redone, unless the undo comes from a store. */
-    public @Nullable Undoable reverted;
-    /** Whether the edit that is being submitted is an undo from the own stack of an editor. It is no step of the document. */
-    public boolean editorUndoes;
     /* Oldest first. */
     final List<Restore> all = new ArrayList<>(0);
+    private @Nullable Listener<Object> recorder;
+    private @Nullable Notice notice;
+
+    /**
+     * Sets what adds a restore of this client's user to an undo stack. It receives each operation before that is applied,
+     * and the commit of a tree afterwards.
+     */
+    public void recordWith(@Nullable Listener<Object> listener) {
+        recorder = listener;
+    }
 
     /** Called before each operation of a client that makes a restore. */
     public void receiving(Restore.Author author, OperationContext context) {
@@ -129,14 +102,17 @@ public final class Restores {
         }
     }
 
-    /** Submits one edit with a value of {@link #undoes}. */
-    public void undoing(int sequenceNumber, Runnable edit) {
-        undoes = sequenceNumber;
-        try {
-            edit.run();
-        } finally {
-            undoes = 0;
-            reverted = null;
+    /** Keeps a notice until it is taken. Of several, the user gets the one about doubled content. */
+    public void report(Notice next) {
+        if (notice != Notice.DOUBLED) {
+            notice = next;
         }
+    }
+
+    /** Returns what has been reported since the last call, or null. */
+    public @Nullable Notice takeNotice() {
+        Notice taken = notice;
+        notice = null;
+        return taken;
     }
 }

@@ -48,7 +48,7 @@ public final class Undoable {
     }
 
     /**
-     * Returns the value of {@link Restores#undoes} for the edit that reverts this one: its sequence number, or else that of
+     * Returns the value of {@link EditContext#undoes} for the edit that reverts this one: its sequence number, or else that of
      * the latest acknowledged one that it undoes or redoes.
      */
     public int start() {

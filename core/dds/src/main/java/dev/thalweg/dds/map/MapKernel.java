@@ -4,9 +4,10 @@ import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.IndependentKernel;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
-final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, EarlierView.Source {
+final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, UndoKernel<MapEvent>, EarlierView.Source {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {
         @Override
         public MapEvent changed(String key, @Nullable JsonValue previous, boolean local) {
@@ -45,7 +46,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     /** Null until a map has this kernel. */
     @Nullable
-    Restores restores;
+    CurrentEdit currentEdit;
 
     private final KeyedValues<MapEvent> values = new KeyedValues<>(EVENTS);
     private final ArrayDeque<MapOperation> order = new ArrayDeque<>();
@@ -82,8 +83,8 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         return values.get(key);
     }
 
-    @Nullable
-    JsonValue sequencedValue(String key) {
+    @Override
+    public @Nullable JsonValue sequencedValue(String key) {
         return values.sequenced().get(key);
     }
 
@@ -113,7 +114,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
 
     @Override
     public List<MapEvent> local(MapOperation operation) {
-        if (restores != null && restores.undoes > 0 && isIndependent(operation)) {
+        if (currentEdit != null && currentEdit.context().undoes() > 0 && isIndependent(operation)) {
             undos.put(key(operation), new Undo(operation, undos.get(key(operation))));
         }
         order.addLast(operation);
@@ -152,13 +153,10 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         return events;
     }
 
-    /**
-     * Lets the pending undos write the values that others have written since, or drops them if the keys have these anyway.
-     * See {@link Restores#reconciliation}.
-     *
-     * @param events receives the changes
-     */
-    boolean reconcile(List<MapEvent> events) {
+    /** Lets the pending undos write the values that others have written since, or drops them if the keys have these anyway. */
+    @Override
+    public Reconciled<MapEvent> reconcile() {
+        List<MapEvent> events = new ArrayList<>();
         undos.forEach((key, latest) -> {
             Undo undo = latest;
             while (undo != null && undo.remote == null) {
@@ -187,7 +185,7 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Earl
         }
         events.removeIf(event -> event instanceof ValueChanged change
                 && Objects.equals(change.previous(), get(change.key())));
-        return changed;
+        return new Reconciled<>(changed, () -> events);
     }
 
     @Override

@@ -30,14 +30,7 @@ public final class SharedMap extends SharedObject<MapOperation, MapEvent> {
     private SharedMap(String id, MapKernel kernel) {
         super(id, kernel);
         this.kernel = kernel;
-        kernel.restores = ChannelDriver.restores(this);
-        kernel.restores.sequenced = kernel::sequencedValue;
-        kernel.restores.reconciliation = () -> {
-            List<MapEvent> events = new ArrayList<>();
-            boolean changed = kernel.reconcile(events);
-            afterMessage(() -> tell(events));
-            return changed;
-        };
+        kernel.currentEdit = ChannelDriver.currentEdit(this);
     }
 
     @Override

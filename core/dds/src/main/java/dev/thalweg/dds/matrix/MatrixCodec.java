@@ -1,7 +1,7 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
-import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -34,7 +34,7 @@ final class MatrixCodec {
                 ? JsonObject.builder().put("type", SET).put("row", operation.row).put("col", operation.column)
                         .putIfPresent("value", operation.value).put("fwwMode", operation.firstWriterWins)
                         .putIfPresent("fills", operation.fills == null ? null : JsonValue.of(operation.fills.target()))
-                        .putIfPresent(Restores.YIELDS, operation.yields ? JsonValue.of(true) : null).build()
+                        .putIfPresent(EditContext.YIELDS, operation.yields ? JsonValue.of(true) : null).build()
                 : write(operation.edits).put("target", axis.target()).build();
         // Readers ignore the extra member. It subjects the edit to the container's limits of size and depth.
         return operation.deferred ? write(List.of()).put("target", "rows").put("deferred", json).build() : json;
@@ -68,7 +68,7 @@ final class MatrixCodec {
                     object.optionalBool("fwwMode", false));
             write.fills = object.get("fills") instanceof JsonString fills
                     ? fills.value().equals(rows.target()) ? rows : columns : null;
-            write.yields = object.has(Restores.YIELDS);
+            write.yields = object.has(EditContext.YIELDS);
             return write;
         }
         if (!target.equals(rows.target()) && !target.equals(columns.target())) {

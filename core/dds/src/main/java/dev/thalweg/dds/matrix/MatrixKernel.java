@@ -10,7 +10,7 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class MatrixKernel
         implements
         IndependentKernel<MatrixOperation, MatrixEvent>,
+        UndoKernel<MatrixEvent>,
         PositionalKernel,
         DeletingKernel,
         EarlierView.Source,
@@ -166,7 +167,7 @@ final class MatrixKernel
 
     @Override
     public List<MatrixEvent> local(MatrixOperation operation) {
-        boolean undoes = matrix != null && ChannelDriver.restores(matrix).undoes > 0;
+        boolean undoes = matrix != null && ChannelDriver.currentEdit(matrix).context().undoes() > 0;
         Axis axis = operation.axis;
         if (axis != null) {
             edit(operation, axis, reference.getAsInt());
@@ -268,8 +269,8 @@ final class MatrixKernel
         cells.advance(minimum);
     }
 
-    /** See {@link Restores#reconciliation}. */
-    boolean reconcile() {
+    @Override
+    public Reconciled<MatrixEvent> reconcile() {
         local = false;
         boolean changed = Reconciliation.run(rows.sequence);
         changed |= Reconciliation.run(columns.sequence);
@@ -288,7 +289,7 @@ final class MatrixKernel
         for (Write write : writes) {
             changed |= keepHidden(write);
         }
-        return changed;
+        return new Reconciled<>(changed, events::take);
     }
 
     /* Lets an undo write the value that it would hide, or nothing if its cell has that anyway. Returns whether it does. */

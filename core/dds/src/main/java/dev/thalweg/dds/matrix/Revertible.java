@@ -1,7 +1,7 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
@@ -28,7 +28,7 @@ public final class Revertible {
     private final SharedMatrix matrix;
     private final List<Change> changes = new ArrayList<>(1);
     private final Undoable undoable;
-    /* For its operations, see Restores.undoes. */
+    /* For its operations, see EditContext.undoes. */
     private int undoes;
 
     Revertible(SharedMatrix matrix) {
@@ -86,18 +86,17 @@ public final class Revertible {
         if (row < 0 || column < 0) {
             return;
         }
-        Restores restores = ChannelDriver.restores(matrix);
+        CurrentEdit edit = ChannelDriver.currentEdit(matrix);
+        boolean yields = edit.context().yields();
         Write made = cell.made.write;
-        if (restores.yields
-                && !Objects.equals(matrix.getCell(row, column), made == null ? cell.made.value : made.value)) {
-            restores.yielded = true;
+        if (yields && !Objects.equals(matrix.getCell(row, column), made == null ? cell.made.value : made.value)) {
+            edit.yielded();
             return;
         }
-        ShownValue value = restores.yields && made != null && made.hidden != null ? made.hidden
-                : cell.before.remaining();
+        ShownValue value = yields && made != null && made.hidden != null ? made.hidden : cell.before.remaining();
         Write source = value.write();
         // The return to a pending write counts as a new one.
-        write(row, column, value, null, restores.yields && (source == null || source.done || source.yields));
+        write(row, column, value, null, yields && (source == null || source.done || source.yields));
     }
 
     private void write(int row, int column, ShownValue value, @Nullable Axis fills, boolean yields) {
@@ -162,7 +161,7 @@ public final class Revertible {
     private void send(MatrixOperation operation, boolean recorded) {
         operation.reverts = true;
         operation.revertible = recorded ? this : null;
-        ChannelDriver.restores(matrix).undoing(undoes, () -> matrix.send(operation));
+        ChannelDriver.currentEdit(matrix).undoing(undoes, () -> matrix.send(operation));
     }
 
     /** Releases what the matrix keeps for these operations. Afterwards, {@link #revert} does nothing. */

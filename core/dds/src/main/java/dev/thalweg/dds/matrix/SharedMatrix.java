@@ -3,6 +3,7 @@ package dev.thalweg.dds.matrix;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonDepth;
@@ -156,11 +157,6 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
     protected void bound() {
         kernel.resend = write -> afterMessage(() -> resend(write));
         kernel.reference = this::reference;
-        ChannelDriver.restores(this).reconciliation = () -> {
-            boolean changed = kernel.reconcile();
-            afterMessage(() -> tell(kernel.events.take()));
-            return changed;
-        };
     }
 
     /** {@inheritDoc} Notifies listeners of the edits of a group that were applied before an invalid one. */
@@ -176,8 +172,8 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         }
         axis.requireRoom(count);
         if (count > 0) {
-            send(new MatrixOperation(axis,
-                    List.of(axis.insertion(start, count, ChannelDriver.restores(this).names.apply(start)))));
+            Original name = ChannelDriver.currentEdit(this).context().names().apply(start);
+            send(new MatrixOperation(axis, List.of(axis.insertion(start, count, name))));
         }
     }
 

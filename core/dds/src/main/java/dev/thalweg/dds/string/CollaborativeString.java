@@ -1,6 +1,7 @@
 package dev.thalweg.dds.string;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -133,14 +134,13 @@ final class CollaborativeString extends AbstractText {
     private record Part(SharedString string, Revertible revertible, boolean isUndo) implements UndoPart {
         @Override
         public @Nullable UndoPart revert() {
-            ChannelDriver.restores(string).editorUndoes = !isUndo;
-            try {
-                Revertible redo = revertible.revert();
-                revertible.undoable().undoneInEditor = true;
-                return redo == null ? null : new Part(string, redo, !isUndo);
-            } finally {
-                ChannelDriver.restores(string).editorUndoes = false;
-            }
+            @Nullable
+            Revertible[] result = {null};
+            ChannelDriver.currentEdit(string).with(isUndo ? EditContext.ORDINARY : EditContext.EDITOR_UNDO,
+                    () -> result[0] = revertible.revert());
+            revertible.undoable().undoneInEditor = true;
+            Revertible redo = result[0];
+            return redo == null ? null : new Part(string, redo, !isUndo);
         }
 
         @Override

@@ -3,11 +3,11 @@ package dev.thalweg.dds.string;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.sequence.internal.Positions;
 import dev.thalweg.dds.sequence.internal.Properties;
-import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -291,12 +291,6 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     @Override
     protected void bound() {
         kernel.reference = this::reference;
-        ChannelDriver.restores(this).reconciliation = () -> {
-            boolean changed = Reconciliation.run(kernel.sequence);
-            var unused = kernel.events.end(false);
-            afterMessage(() -> tell(kernel.events.take()));
-            return changed;
-        };
     }
 
     /** {@inheritDoc} Notifies listeners of the intervals that could not be resubmitted. */
@@ -351,7 +345,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
         boolean empty = operation.edits.isEmpty() && operation.interval == null;
-        ChannelDriver.restores(this).undoing(revertible.undoable().start(), () -> send(operation));
+        ChannelDriver.currentEdit(this).undoing(revertible.undoable().start(), () -> send(operation));
         return empty ? null : redo;
     }
 
@@ -428,6 +422,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     }
 
     private StringOperation group(List<StringEdit> edits) {
+        EditContext context = ChannelDriver.currentEdit(this).context();
         List<SequenceEdit> valid = new ArrayList<>(edits.size());
         int length = getLength();
         for (StringEdit edit : edits) {
@@ -440,7 +435,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
             };
             if (next != null) {
                 valid.add(next instanceof SequenceEdit.Insert insert
-                        ? insert.at(insert.position(), ChannelDriver.restores(this).names.apply(insert.position()))
+                        ? insert.at(insert.position(), context.names().apply(insert.position()))
                         : next);
                 length += next instanceof SequenceEdit.Insert insert ? insert.length()
                         : next instanceof SequenceEdit.Remove remove ? remove.start() - remove.end() : 0;

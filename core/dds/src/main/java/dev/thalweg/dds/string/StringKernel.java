@@ -10,10 +10,12 @@ import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.Inspector;
+import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.Renaming;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class StringKernel
         implements
         Kernel<StringOperation, StringEvent>,
+        UndoKernel<StringEvent>,
         PositionalKernel,
         EarlierView.Source,
         Describer.Source,
@@ -104,6 +107,13 @@ final class StringKernel
     }
 
     @Override
+    public Reconciled<StringEvent> reconcile() {
+        boolean changed = Reconciliation.run(sequence);
+        var unused = events.end(false);
+        return new Reconciled<>(changed, events::take);
+    }
+
+    @Override
     public void mark() {
         Reordering.mark(sequence);
     }
@@ -131,7 +141,7 @@ final class StringKernel
     @Override
     public List<StringEvent> local(StringOperation operation) {
         apply(operation);
-        if (string != null && ChannelDriver.restores(string).undoes > 0) {
+        if (string != null && ChannelDriver.currentEdit(string).context().undoes() > 0) {
             operation.stamps.forEach(stamp -> stamp.undoes = true);
         }
         if (operation.revertible != null && operation.reverts != null) {

@@ -6,7 +6,9 @@ import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DocumentIds;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.TreeChannelType;
@@ -43,7 +45,6 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         this.kernel = kernel;
         events = new TreeEvents(this);
         kernel.connect(new Host());
-        ChannelDriver.restores(this).reconciliation = kernel::reconcile;
     }
 
     @Override
@@ -198,9 +199,9 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
 
     void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
         Undoable undoable = commit.undoable;
-        Restores restores = ChannelDriver.restores(this);
-        restores.undoing(undoable == null ? 0 : undoable.start(),
-                () -> commit(editor -> editor.revert(commit, restores), kind, undoable, done));
+        CurrentEdit edit = ChannelDriver.currentEdit(this);
+        edit.undoing(undoable == null ? 0 : undoable.start(),
+                () -> commit(editor -> editor.revert(commit, edit), kind, undoable, done));
     }
 
     void announce(List<TreeEvent> changes) {
@@ -275,6 +276,11 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         @Override
         public Restores restores() {
             return ChannelDriver.restores(SharedTree.this);
+        }
+
+        @Override
+        public EditContext context() {
+            return ChannelDriver.currentEdit(SharedTree.this).context();
         }
 
         @Override

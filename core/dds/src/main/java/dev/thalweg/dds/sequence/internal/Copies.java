@@ -312,8 +312,10 @@ public final class Copies {
 
     /** Called after each message. Notes what a copy without a name may have done to the edits of this client. */
     public void report(Restores restores, String clientId, List<SequenceEdit> edits) {
-        restores.doubled |= doubled;
-        doubled = false;
+        if (doubled) {
+            doubled = false;
+            restores.report(Restores.Notice.DOUBLED);
+        }
         Restore restore = restores.by(clientId);
         if (restore == null) {
             return;
@@ -334,12 +336,15 @@ public final class Copies {
         }
         for (Stamp stamp : own) {
             if (stamp.size() > 0 && stamp.edit instanceof SequenceEdit.Insert insert) {
-                restores.doubled |= stamp.undoes
-                        && (insert.original() == null || !named && restore.reverts(insert.original().removal()));
-                restores.replaced |= !named && !stamp.undoes && insert.content() instanceof String
-                        && stamp.get(0).previous.removedAt() == sequence.window.newest;
-            } else if (stamp.size() > 0) {
-                restores.replaced |= !named && stamp.get(0).removedAt() == sequence.window.newest;
+                if (stamp.undoes
+                        && (insert.original() == null || !named && restore.reverts(insert.original().removal()))) {
+                    restores.report(Restores.Notice.DOUBLED);
+                } else if (!named && !stamp.undoes && insert.content() instanceof String
+                        && stamp.get(0).previous.removedAt() == sequence.window.newest) {
+                    restores.report(Restores.Notice.REPLACED);
+                }
+            } else if (stamp.size() > 0 && !named && stamp.get(0).removedAt() == sequence.window.newest) {
+                restores.report(Restores.Notice.REPLACED);
             }
         }
     }

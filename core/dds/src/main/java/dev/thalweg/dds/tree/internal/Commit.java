@@ -1,6 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -58,12 +58,12 @@ public final class Commit {
     /** While it is pending: the commit that it undoes or redoes. */
     @Nullable
     Commit reverts;
-    /** If it is an undo or a redo of this client: {@code Restores.undoes} and {@code Restores.count} at that time. */
+    /** If it is an undo or a redo of this client: {@code EditContext.undoes} and {@code Restores.count} at that time. */
     int undoes;
     int restores;
-    /** Whether it keeps the values which others have written since: as an undo or a redo, or see {@link Restores#creates}. */
+    /** Whether it keeps the values which others have written since: as an undo or a redo, or see {@link TreeKernel#createNext}. */
     boolean yields;
-    /** Whether it {@linkplain Restores#creates creates} an object for its fields, or undoes or redoes such a commit. */
+    /** Whether it {@linkplain TreeKernel#createNext creates} an object for its fields, or undoes or redoes such a commit. */
     boolean creates;
     /** The number of commits that this client had received when it made this one. */
     int received;
@@ -85,28 +85,15 @@ public final class Commit {
         this.reference = reference;
     }
 
-    /** Called when this client makes or restores it, with the state of its channel at that time. */
-    void made(Restores channel, Overwrites overwrites) {
-        undoes = channel.undoes;
-        restores = channel.count();
-        received = overwrites.received;
-        // An upgrade of the schema can come first.
-        if (channel.creates && revertible()) {
-            channel.creates = false;
-            yields = true;
-            creates = true;
-        }
-    }
-
-    /** Returns the value of {@link Restores#YIELDS} in its operation, or null. */
+    /** Returns the value of {@link EditContext#YIELDS} in its operation, or null. */
     @Nullable
     JsonValue writeYields() {
         return !yields ? null : creates && undoes > 0 ? FIELDS : JsonValue.of(true);
     }
 
     void readYields(JsonObject operation) {
-        yields = operation.has(Restores.YIELDS);
-        creates = FIELDS.equals(operation.get(Restores.YIELDS));
+        yields = operation.has(EditContext.YIELDS);
+        creates = FIELDS.equals(operation.get(EditContext.YIELDS));
     }
 
     /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */

@@ -65,7 +65,9 @@ final class Counterparts {
                 if (isBack(node, step.target) || unnamed && !edited.contains(node)) {
                     dropped.add(node);
                 } else {
-                    restores.doubled |= unnamed;
+                    if (unnamed) {
+                        restores.report(Restores.Notice.DOUBLED);
+                    }
                 }
             }
         }

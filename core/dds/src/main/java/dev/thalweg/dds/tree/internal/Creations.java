@@ -1,6 +1,5 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the nodes that pending commits {@linkplain Restores#creates create} into those that another client has put into the
+ * Merges the nodes that pending commits {@linkplain TreeKernel#createNext create} into those that another client has put into the
  * same slots, also when they are redone. The forest shows the trunk.
  */
 final class Creations {

@@ -1,7 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeContent;
@@ -181,15 +181,17 @@ public final class Editor {
     }
 
     /** Undoes a commit. */
-    public void revert(Commit commit, Restores restores) {
+    public void revert(Commit commit, CurrentEdit edit) {
         reverted = commit;
-        yields = restores.yields;
+        yields = edit.context().yields();
         requireAlone("an edit cannot be undone");
         List<Inverse> steps = commit.droppedAt == Commit.NEVER ? Inverse.of(commit) : List.of();
         if (yields) {
             int all = steps.size();
             steps = keepingOthers(commit, steps);
-            restores.yielded = steps.size() < all;
+            if (steps.size() < all) {
+                edit.yielded();
+            }
         }
         List<Node> returning = new ArrayList<>();
         for (Inverse inverse : steps) {

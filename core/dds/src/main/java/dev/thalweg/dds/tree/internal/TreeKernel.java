@@ -10,11 +10,13 @@ import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeEvent;
@@ -48,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeKernel
         implements
         IndependentKernel<ChannelOperation, TreeEvent>,
+        UndoKernel<TreeEvent>,
         RepeatingKernel,
         Describer.Source,
         DeletingKernel.Source,
@@ -77,6 +80,9 @@ public final class TreeKernel
 
         /** Returns the restores of the channel. */
         Restores restores();
+
+        /** Returns why the present edit is made. */
+        EditContext context();
 
         /** Returns the public form of a node. */
         TreeNode wrap(Node node);
@@ -121,6 +127,7 @@ public final class TreeKernel
     private boolean readable = true;
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
+    private boolean createsNext;
 
     /**
      * Creates an empty tree.
@@ -259,10 +266,10 @@ public final class TreeKernel
         retention.retained.remove(commit);
     }
 
-    /** See {@link Restores#reconciliation}. */
-    public boolean reconcile() {
+    @Override
+    public Reconciled<TreeEvent> reconcile() {
         if (!duplicates.due || timeline.pending.isEmpty()) {
-            return false;
+            return new Reconciled<>(false, List::of);
         }
         duplicates.due = false;
         host().changing();
@@ -274,7 +281,7 @@ public final class TreeKernel
             timeline.pending.forEach(Inverse::renew);
         }
         host().received();
-        return changed;
+        return new Reconciled<>(changed, List::of);
     }
 
     /** Starts to record changes, unless that has been done. */
@@ -328,7 +335,7 @@ public final class TreeKernel
             editor = null;
         }
         running.finish(commit);
-        commit.made(host().restores(), duplicates.overwrites);
+        made(commit);
         if (commit.changes.isEmpty()) {
             return null;
         }
@@ -338,6 +345,27 @@ public final class TreeKernel
         }
         submit(commit);
         return commit;
+    }
+
+    /**
+     * Sets whether the next edit creates an object or an empty array only to hold content. That goes to the node of the same
+     * type that another client has created there first.
+     */
+    public void createNext(boolean creates) {
+        createsNext = creates;
+    }
+
+    /* Notes the state of the channel in a commit that this client makes or restores. */
+    private void made(Commit commit) {
+        commit.undoes = host().context().undoes();
+        commit.restores = host().restores().count();
+        commit.received = duplicates.overwrites.received;
+        // An upgrade of the schema can come first.
+        if (createsNext && commit.revertible()) {
+            createsNext = false;
+            commit.yields = true;
+            commit.creates = true;
+        }
     }
 
     private void submit(Commit commit) {
@@ -392,7 +420,7 @@ public final class TreeKernel
         if (operation.has("refreshers")) {
             duplicates.restored();
         }
-        commit.made(host().restores(), duplicates.overwrites);
+        made(commit);
         addPending(commit);
         host().received();
         return operation;
@@ -717,8 +745,8 @@ public final class TreeKernel
                 .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
                 .put("changeset", new JsonArray(changeset))
                 .put("version", repetition.anyStale() ? STALE_VERSION : VERSION)
-                .putIfPresent(Restores.YIELDS, commit.writeYields())
-                .putIfPresent(Restores.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
+                .putIfPresent(EditContext.YIELDS, commit.writeYields())
+                .putIfPresent(EditContext.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
         return commit.operation;
     }
 
