@@ -70,7 +70,7 @@ final class Cell {
     void hide(@Nullable JsonValue theirs, @Nullable Write first) {
         Write end = first == null ? null : first.older;
         for (Write write = newest; write != null && write != end; write = write.older) {
-            if (write.yields || write.older == end) {
+            if (write.yields() || write.older == end) {
                 write.hidden = new ShownValue(theirs, null);
             }
         }

@@ -1,6 +1,8 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.sequence.internal.Run;
+import dev.thalweg.dds.sequence.internal.Stamp;
+import dev.thalweg.dds.sequence.internal.View;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,11 @@ final class Line {
     /** Returns the position that this client shows, or -1 if the line is removed. */
     int position() {
         return lines.axis.sequence.positions().position(lines, index, null);
+    }
+
+    /** Returns whether the sequenced state with the pending edits up to one lacks it. */
+    boolean isRemovedAfter(@Nullable Stamp stamp) {
+        return lines.axis.sequence.positions().position(lines, index, View.after(stamp)) < 0;
     }
 
     /** Returns the position of this line or of its replacement, or -1 if none is shown. */

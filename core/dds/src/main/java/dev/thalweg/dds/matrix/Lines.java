@@ -77,7 +77,7 @@ final class Lines extends Units {
         for (Line line : written(start, start + length)) {
             Line other = ((Lines) others).open(otherStart + line.index - start);
             if (line.successor != other && !line.isPending() && !line.copied) {
-                axis.kernel.returned(line);
+                axis.kernel.pending.returned(line);
             }
             line.cancelled = (line.isPending() || isBeingUndone(line.index)) && line.position() < 0
                     && other.position() >= 0;

@@ -15,7 +15,6 @@ import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.OrderedEvents;
-import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.Reordering;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -28,7 +27,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +56,7 @@ final class MatrixKernel
     final Cells cells = new Cells();
     final Axis rows;
     final Axis columns;
+    final PendingCells pending;
     /** The sequence number since which the first writer wins. */
     int switchedAt = NEVER;
     /** Whether this client's writes switch the policy. */
@@ -84,16 +83,6 @@ final class MatrixKernel
     private boolean stored;
     /* The sequence number of the last removal of another client. */
     private int removedAt = NEVER;
-    /* Includes the pending writes, oldest first. Removed lines are kept for them, because a copy may name these. */
-    private final ArrayDeque<Write> writes = new ArrayDeque<>();
-    /* The writes of other clients to lines of which a pending undo has copied the earlier values. */
-    private final List<Write> missed = new ArrayList<>(0);
-
-    /* The writes that bring these values to empty cells of the copies. No operation has them while they are unsent. */
-    private final List<Write> added = new ArrayList<>(0);
-    /* The edits that were resubmitted last. */
-    private @Nullable Stamp lastRows;
-    private @Nullable Stamp lastColumns;
 
     MatrixKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -102,6 +91,7 @@ final class MatrixKernel
     MatrixKernel(int nodeCapacity) {
         rows = new Axis(this, cells, true, nodeCapacity);
         columns = new Axis(this, cells, false, nodeCapacity);
+        pending = new PendingCells(this, rows, columns);
     }
 
     boolean firstWriterWins() {
@@ -176,25 +166,9 @@ final class MatrixKernel
         }
         Write write = new Write(rows.open(operation.row), columns.open(operation.column), operation.value);
         record(operation, write.row, write.column);
-        Cell cell = Cells.open(write.row, write.column);
-        Line previous = operation.fills == null || operation.restored ? null
-                : (operation.fills == rows ? write.row : write.column).original(false);
-        write.skipsCopy = previous != null && !previous.copied;
-        write.replaced = previous == null ? cell.shown() : Cells.shown(
-                operation.fills == rows ? Cells.get(previous, write.column) : Cells.get(write.row, previous));
-        write.restores = operation.restored && undoes ? cell.pendingValue(write.value) : operation.restores;
-        cell.add(write);
         operation.write = write;
-        write.copies = write.restores != null || undoes || operation.fills != null;
-        write.fills = operation.fills;
-        write.yields = operation.yields;
         write.reference = reference.getAsInt();
-        writes.add(write);
-        if (!write.copies && write.value != null) {
-            // Only the writes that were pending when a copy was superseded return to their author.
-            write.row.lines.keep(write.row.index);
-            write.column.lines.keep(write.column.index);
-        }
+        pending.add(write, operation, undoes);
         events.add(new MatrixEvent.CellChanged(operation.row, operation.column, operation.value, true));
         return events.take();
     }
@@ -222,7 +196,7 @@ final class MatrixKernel
     @Override
     public List<MatrixEvent> sequenced(MatrixOperation operation, OperationContext context, boolean own) {
         local = false;
-        added.clear();
+        pending.sequencing();
         String clientId = context.clientId();
         int seen = context.referenceSequenceNumber();
         Axis axis = operation.axis;
@@ -260,10 +234,7 @@ final class MatrixKernel
     }
 
     private void advance(int minimum) {
-        while (!writes.isEmpty() && (writes.getFirst().done || writes.getFirst().unsent)) {
-            writes.removeFirst();
-        }
-        int needed = writes.isEmpty() ? minimum : Math.min(minimum, writes.getFirst().reference);
+        int needed = pending.advance(minimum);
         rows.sequence.advance(needed);
         columns.sequence.advance(needed);
         cells.advance(minimum);
@@ -272,149 +243,7 @@ final class MatrixKernel
     @Override
     public Reconciled<MatrixEvent> reconcile() {
         local = false;
-        boolean changed = Reconciliation.run(rows.sequence);
-        changed |= Reconciliation.run(columns.sequence);
-        added.removeIf(write -> !write.unsent);
-        lastRows = null;
-        lastColumns = null;
-        changed |= !missed.isEmpty();
-        // All are added to their cells again, because these must have them in their order.
-        for (Write write : writes) {
-            if (changed && !write.done && !write.unsent) {
-                move(write, write.row.current(), write.column.current());
-            }
-        }
-        missed.forEach(this::copy);
-        missed.clear();
-        for (Write write : writes) {
-            changed |= keepHidden(write);
-        }
-        return new Reconciled<>(changed, events::take);
-    }
-
-    /* Lets an undo write the value that it would hide, or nothing if its cell has that anyway. Returns whether it does. */
-    private boolean keepHidden(Write write) {
-        if (write.done || write.unsent || write.row.forgotten() || write.column.forgotten()) {
-            return false;
-        }
-        Cell cell = Cells.open(write.row, write.column);
-        JsonValue below = ShownValue.of(cell, write.older).value();
-        // The write may have moved to another line. A redo finds its own value there if it has cancelled out with the undo.
-        if (write.fills == null && !Objects.equals(below, write.replaced) && !Objects.equals(below, write.value)) {
-            cell.hide(below, write);
-        }
-        write.replaced = write.fills == null ? below : write.replaced;
-        ShownValue hidden = write.hidden;
-        if (hidden == null || !write.yields) {
-            return false;
-        }
-        write.hidden = null;
-        write.done = Objects.equals(below, hidden.value());
-        if (!write.done) {
-            write.value = hidden.value();
-            write.restores = hidden;
-        }
-        changed(write.row, write.column, write.done ? remove(write) : cell.shown());
-        return true;
-    }
-
-    /** Called for a removed line that is back. The pending copies that were made while it was removed lack its cells. */
-    void returned(Line line) {
-        cells.forEach(line, (crossing, content) -> {
-            if (line.returnsWithout(crossing) && crossing.newest().isPending() && Cells.shown(content) != null) {
-                missed.add(line.lines.axis.rows ? new Write(line, crossing, null) : new Write(crossing, line, null));
-            }
-        });
-    }
-
-    /* Gives a pending copy the present value of a cell of its original, below what the user has written there. */
-    private void copy(Write original) {
-        Line row = original.row.newest();
-        Line column = original.column.newest();
-        if (!row.isPending() && !column.isPending() || original.row.forgotten() || original.column.forgotten()) {
-            return;
-        }
-        Cell cell = Cells.open(row, column);
-        Write write = cell.newest;
-        while (write != null && write.older != null && write.fills == null) {
-            write = write.older;
-        }
-        if (write == null || write.fills == null) {
-            Write newer = write == null || write.unsent ? null : write;
-            write = new Write(row, column, null);
-            write.fills = row.isPending() ? rows : columns;
-            write.copies = true;
-            write.unsent = true;
-            if (newer == null) {
-                cell.add(write);
-            } else {
-                write.newer = newer;
-                newer.older = write;
-            }
-            writes.addFirst(write);
-            added.add(write);
-        }
-        write.value = Cells.shown(Cells.get(original.row, original.column));
-        write.restores = null;
-        changed(row, column, cell.shown());
-    }
-
-    /* Submits an insertion together with the values that its lines have got. Returns the last operation instead. */
-    private MatrixOperation withAdded(MatrixOperation insertion) {
-        MatrixOperation last = insertion;
-        for (Write write : added) {
-            if (write.unsent && matrix != null && !isRemoved(write.row, lastRows)
-                    && !isRemoved(write.column, lastColumns)) {
-                write.unsent = false;
-                write.afterRows = lastRows;
-                write.afterColumns = lastColumns;
-                last.ready = true;
-                matrix.driver().resubmit(last);
-                last = matrix.writing(0, 0, write.value);
-                last.write = write;
-                last.fills = write.fills;
-                last.reverts = true;
-                var unused = resubmit(last);
-            }
-        }
-        return last;
-    }
-
-    private void move(Write write, Line row, Line column) {
-        if (!write.row.forgotten() && !write.column.forgotten()) {
-            remove(write);
-        }
-        boolean moves = row != write.row || column != write.column;
-        Line crossing = write.fills == rows ? column : row;
-        // What takes the place of a copy has its own values, except in lines that only this client knows.
-        write.done = write.fills != null && (write.fills == rows ? row != write.row : column != write.column)
-                && !crossing.isPending();
-        if (write.done && write.skipsCopy && !Objects.equals(write.value, write.replaced)) {
-            // The undo has copied an earlier state of the line than the one that stays.
-            write.done = false;
-            write.fills = null;
-            write.yields = true;
-        }
-        // The writes of a redo and its undo cancel out with their line, unless they take back one of the user.
-        write.done |= write.copies && (write.row.cancelled || write.column.cancelled)
-                && !row.forgotten() && !column.forgotten()
-                && !(Cells.get(row, column) instanceof Cell cell && cell.newest != null);
-        write.row = row;
-        write.column = column;
-        write.newer = null;
-        if (!write.done && !row.forgotten() && !column.forgotten()) {
-            Cell cell = Cells.open(row, column);
-            Write cleared = cell.newest;
-            cell.add(write);
-            if (moves && write.copies && cleared != null && cleared.copies && cleared.value == null) {
-                // The undo of an insertion clears the cells before it removes their line. The redo cancels both.
-                cleared.done = true;
-                cell.remove(cleared);
-            }
-            if (moves) {
-                changed(row, column, cell.shown());
-            }
-        }
+        return new Reconciled<>(pending.reconcile(), events::take);
     }
 
     private void written(Line row, Line column, MatrixOperation operation, OperationContext context) {
@@ -443,16 +272,7 @@ final class MatrixKernel
                 row.written(column);
                 column.written(row);
             }
-            if (rows.sequence.newestPending() == null && columns.sequence.newestPending() == null) {
-                missed.clear();
-            } else if (row.newest().isPending() || column.newest().isPending()) {
-                missed.add(new Write(row, column, null));
-                // The copy may have a pending value of this client instead, and an undo of that.
-                if (Cells.get(row, column) instanceof Cell cell && cell.newest != null
-                        && Cells.get(row.newest(), column.newest()) instanceof Cell copy) {
-                    copy.hide(operation.value, null);
-                }
-            }
+            pending.remoteWrite(row, column, operation.value);
             if (earlier != null) {
                 earlier.writing(row, column);
             }
@@ -514,8 +334,8 @@ final class MatrixKernel
         Write write = operation.write;
         if (write != null && !write.done) {
             write.done = true;
-            if (!write.row.forgotten() && !write.column.forgotten()) {
-                changed(write.row, write.column, remove(write));
+            if (!write.forgotten()) {
+                changed(write.row, write.column, write.remove());
             }
         }
         Axis axis = operation.axis;
@@ -544,7 +364,7 @@ final class MatrixKernel
     @Override
     public List<MatrixEvent> dropOldest(MatrixOperation operation) {
         Write write = operation.write;
-        if (write != null && !write.row.forgotten() && !write.column.forgotten()
+        if (write != null && !write.forgotten()
                 && Cells.get(write.row, write.column) instanceof Cell cell) {
             write.withdrawnFor = ShownValue.of(cell, write.older);
             if (write.newer != null) {
@@ -582,8 +402,8 @@ final class MatrixKernel
             Write write = ((MatrixOperation) operation).write;
             // The view in which it was made ignores this client's later removals.
             if (write != null && write.value != null && !write.deleted && !write.done
-                    && (isRemoved(write.row, write.afterRows) || isRemoved(write.column, write.afterColumns)
-                            || !write.copies && (write.row.isSuperseded() || write.column.isSuperseded()))) {
+                    && (write.row.isRemovedAfter(write.afterRows) || write.column.isRemovedAfter(write.afterColumns)
+                            || write.isEdit() && (write.row.isSuperseded() || write.column.isSuperseded()))) {
                 write.deleted = true;
                 // It goes to the copy if the removal is undone before it is resubmitted.
                 found.accept(operation, () -> write.deleted);
@@ -594,20 +414,8 @@ final class MatrixKernel
     @Override
     public boolean lacksPlace(ChannelOperation operation) {
         Write write = ((MatrixOperation) operation).write;
-        return write != null && write.value != null && !write.copies
+        return write != null && write.value != null && write.isEdit()
                 && (write.row.newest().position() < 0 || write.column.newest().position() < 0);
-    }
-
-    private static boolean isRemoved(Line line, @Nullable Stamp after) {
-        return line.lines.axis.sequence.positions().position(line.lines, line.index, View.after(after)) < 0;
-    }
-
-    /* Returns the value that is shown afterwards. */
-    static @Nullable JsonValue remove(Write write) {
-        Cell cell = Cells.open(write.row, write.column);
-        cell.remove(write);
-        Cells.close(write.row, write.column, cell);
-        return cell.shown();
     }
 
     @Override
@@ -618,14 +426,13 @@ final class MatrixKernel
         }
         Write write = operation.write;
         if (write == null) {
-            Sequence sequence = Objects.requireNonNull(operation.axis).sequence;
+            Axis axis = Objects.requireNonNull(operation.axis);
             operation.edits = new ArrayList<>();
             for (Stamp stamp : operation.stamps) {
-                addFromLeft(sequence.resubmit(stamp, reference.getAsInt()), operation);
-                lastRows = operation.axis == rows ? stamp : lastRows;
-                lastColumns = operation.axis == rows ? lastColumns : stamp;
+                addFromLeft(axis.sequence.resubmit(stamp, reference.getAsInt()), operation);
+                pending.resubmitted(axis, stamp);
             }
-            return withAdded(operation);
+            return pending.withAdded(operation);
         }
         if (write.done) {
             return null;
@@ -642,14 +449,14 @@ final class MatrixKernel
         }
         if (write.lost) {
             write.done = true;
-            remove(write);
+            write.remove();
             return null;
         }
         write.deleted &= write.row.isSuperseded() || write.column.isSuperseded();
         write.reference = reference.getAsInt();
         operation.value = write.value;
-        operation.fills = write.fills;
-        operation.yields = write.yields;
+        operation.fills = write.fills();
+        operation.yields = write.yields();
         operation.row = row;
         operation.column = column;
         operation.firstWriterWins |= firstWriterWins();

@@ -118,7 +118,7 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
         }
         List<Write> shown = new ArrayList<>(unsent);
         shown.removeIf(write -> write.newer != null || write.lost);
-        unsent.forEach(MatrixKernel::remove);
+        unsent.forEach(Write::remove);
         shown.forEach(kernel.resend);
         return super.finished(all);
     }

@@ -96,7 +96,7 @@ public final class Revertible {
         ShownValue value = yields && made != null && made.hidden != null ? made.hidden : cell.before.remaining();
         Write source = value.write();
         // The return to a pending write counts as a new one.
-        write(row, column, value, null, yields && (source == null || source.done || source.yields));
+        write(row, column, value, null, yields && (source == null || source.done || source.yields()));
     }
 
     private void write(int row, int column, ShownValue value, @Nullable Axis fills, boolean yields) {
@@ -150,7 +150,7 @@ public final class Revertible {
             int column = write.column.position();
             if (row >= 0 && column >= 0) {
                 write(row, column, Objects.requireNonNull(write.restores), axis, false);
-            } else if (!write.row.forgotten() && !write.column.forgotten()) {
+            } else if (!write.forgotten()) {
                 // The line that crosses is removed. The value is not sent, but returns if that is reverted as well.
                 write.unsent = true;
                 Cells.open(write.row, write.column).add(write);

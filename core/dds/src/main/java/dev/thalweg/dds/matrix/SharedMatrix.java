@@ -226,7 +226,7 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         int column = write.column.position();
         if (writable() && row >= 0 && column >= 0) {
             MatrixOperation operation = writing(row, column, write.value);
-            operation.fills = write.fills;
+            operation.fills = write.fills();
             // It is no new step for undo.
             operation.reverts = true;
             send(operation);

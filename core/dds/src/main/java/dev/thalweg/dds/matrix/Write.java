@@ -6,6 +6,30 @@ import org.jspecify.annotations.Nullable;
 
 /** A write of this client to a cell that has not been sequenced. */
 final class Write {
+    /** Why a write is made. */
+    sealed interface Purpose {}
+
+    /** An edit of the user. */
+    record Edit() implements Purpose {}
+
+    /**
+     * An undo or a redo of a write. It may come from a store.
+     *
+     * @param yields see {@link MatrixOperation#yields}
+     */
+    record Revert(boolean yields) implements Purpose {}
+
+    /**
+     * Gives the copy that an undo has inserted a value of its original.
+     *
+     * @param axis      that of both lines
+     * @param skipsCopy whether the value comes from an earlier line of their chain than the one before the copy
+     */
+    record Fill(Axis axis, boolean skipsCopy) implements Purpose {}
+
+    private static final Purpose EDIT = new Edit();
+
+    Purpose purpose = EDIT;
     Line row;
     Line column;
     /** Null if it clears the cell. */
@@ -22,21 +46,12 @@ final class Write {
     boolean unsent;
     /** Whether it has been found that another client has removed its row or column. */
     boolean deleted;
-    /** Whether it is a part of an undo, which may come from a store. */
-    boolean copies;
-    /** See {@link MatrixOperation#yields}. */
-    boolean yields;
     /** The value that its user has replaced. If it fills a copy, that of the line before the copy in their chain. */
     @Nullable
     JsonValue replaced;
-    /** Whether it fills a copy from an earlier line of the chain than that one. */
-    boolean skipsCopy;
     /** The concurrent write of another client that it replaces, if it is the oldest one of its cell or yields. */
     @Nullable
     ShownValue hidden;
-    /** See {@link MatrixOperation#fills}. */
-    @Nullable
-    Axis fills;
     /** Whether it is over: acknowledged, taken back, or dropped with the copy that it has filled. */
     boolean done;
     /** The reference sequence number with which it was sent last. */
@@ -59,5 +74,33 @@ final class Write {
         this.value = value;
         afterRows = row.lines.axis.sequence.newestPending();
         afterColumns = column.lines.axis.sequence.newestPending();
+    }
+
+    boolean isEdit() {
+        return purpose instanceof Edit;
+    }
+
+    boolean yields() {
+        return purpose instanceof Revert revert && revert.yields;
+    }
+
+    /** Returns the axis of the copy that it fills, or null. */
+    @Nullable
+    Axis fills() {
+        return purpose instanceof Fill fill ? fill.axis : null;
+    }
+
+    /** Returns whether its cell is gone for good. */
+    boolean forgotten() {
+        return row.forgotten() || column.forgotten();
+    }
+
+    /** Takes it out of its cell, and returns the value that is shown afterwards. */
+    @Nullable
+    JsonValue remove() {
+        Cell cell = Cells.open(row, column);
+        cell.remove(this);
+        Cells.close(row, column, cell);
+        return cell.shown();
     }
 }
