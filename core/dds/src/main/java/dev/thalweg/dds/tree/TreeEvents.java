@@ -3,7 +3,7 @@ package dev.thalweg.dds.tree;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.tree.internal.Node;
-import dev.thalweg.dds.tree.internal.TreeKernel;
+import dev.thalweg.dds.tree.internal.TreeJournal;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class TreeEvents {
     /** Called before the tree changes. */
     void watch() {
         if (nodeListeners > 0 || tree.subscribed()) {
-            tree.kernel.watch();
+            tree.kernel.journal.watch();
         }
     }
 
@@ -98,7 +98,7 @@ final class TreeEvents {
     }
 
     private void tell(boolean local, @Nullable TreeCommit commit) {
-        TreeKernel.Changes changes = tree.kernel.changes();
+        TreeJournal.Changes changes = tree.kernel.journal.changes();
         if (changes == null && commit == null) {
             return;
         }
@@ -118,7 +118,7 @@ final class TreeEvents {
         }
     }
 
-    private void collect(TreeKernel.Changes changes, boolean local, List<TreeEvent> events) {
+    private void collect(TreeJournal.Changes changes, boolean local, List<TreeEvent> events) {
         if (changes.schema()) {
             events.add(new TreeEvent.SchemaChanged(local));
         }

@@ -63,7 +63,7 @@ public final class TreeChanges implements Describer {
         this.forest = forest;
         this.sink = sink;
         schema = storedSchema();
-        kernel.journals = ended -> ended.forEach((place, before) -> {
+        kernel.journal.listener = ended -> ended.forEach((place, before) -> {
             if (!journal.containsKey(place)) {
                 journal.put(place, before);
             }

@@ -22,7 +22,6 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -30,12 +29,8 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.SummaryNode;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -88,36 +83,22 @@ public final class TreeKernel
         TreeNode wrap(Node node);
     }
 
-    /**
-     * The changes since {@link #watch}.
-     *
-     * @param schema whether the schema has changed
-     * @param root   whether the root is another one
-     * @param nodes  the nodes that have other children, with the changed keys
-     */
-    public record Changes(boolean schema, boolean root, Map<Node, List<String>> nodes) {}
-
-    private static final JsonValue VERSION = JsonValue.of(3);
-    /* The version of an operation whose view has stale commits. It can be stored, but is never sent. */
-    private static final JsonValue STALE_VERSION = JsonValue.of(-3);
     private static final String NO_IDS = "a tree needs the ID compressor, which ChannelTypes.withoutIdCompressor omits";
 
-    /** Receives each journal of the forest when it ends. */
-    @Nullable
-    Consumer<Map<Place, @Nullable Node>> journals;
     private final Forest forest = new Forest();
+    /** The changes of what this client shows. */
+    public final TreeJournal journal = new TreeJournal(this, forest);
     private final Revisions revisions;
     private final Timeline timeline;
     private final Retention retention;
     private final Repetition repetition;
     private final Contents contents;
     private final Duplicates duplicates;
-    private final EarlyEncoding early;
-    private final LateEncoding late;
+    private final CommitCodec codec;
+    final PendingCommits pending;
     private final InitialContent initial;
     private @Nullable Host host;
     private @Nullable Editor editor;
-    private @Nullable StoredSchema watchedSchema;
     /* The applied commit that the channel has not accepted yet. */
     private @Nullable Commit submitting;
     /* The sequence number up to which the commits of the summary could not be read, and why. */
@@ -145,8 +126,8 @@ public final class TreeKernel
         repetition = new Repetition(timeline);
         contents = new Contents(forest, revisions);
         duplicates = new Duplicates(timeline, retention);
-        early = new EarlyEncoding(timeline);
-        late = new LateEncoding(timeline, this::encodeAgain);
+        codec = new CommitCodec(timeline, repetition);
+        pending = new PendingCommits(this, timeline, repetition, codec);
         initial = new InitialContent(timeline, contents, duplicates);
     }
 
@@ -204,6 +185,11 @@ public final class TreeKernel
         if (editor == null) {
             initial.show();
         }
+    }
+
+    /** Called when the forest is about to show another view than this client's. */
+    void unsettle() {
+        settled = false;
     }
 
     /** Sets what the tree shows while it is not initialized, and stores with its first edit. */
@@ -276,36 +262,12 @@ public final class TreeKernel
         showTrunk();
         boolean changed = new Counterparts(timeline, duplicates, host().restores()).apply();
         if (changed) {
-            early.clear();
-            encodePending(false);
+            pending.early.clear();
+            pending.encodeAll(false);
             timeline.pending.forEach(Inverse::renew);
         }
         host().received();
         return new Reconciled<>(changed, List::of);
-    }
-
-    /** Starts to record changes, unless that has been done. */
-    public void watch() {
-        if (forest.journal == null) {
-            settle();
-            forest.journal = new LinkedHashMap<>();
-            watchedSchema = forest.schema;
-        }
-    }
-
-    /** Stops recording changes and returns them, or null if none were being recorded. */
-    public @Nullable Changes changes() {
-        Map<Place, @Nullable Node> journal = forest.journal;
-        if (journal == null) {
-            return null;
-        }
-        settle();
-        forest.journal = null;
-        if (journals != null) {
-            journals.accept(journal);
-        }
-        Map<Node, List<String>> nodes = Forest.changedKeys(journal);
-        return new Changes(!forest.schema.equals(watchedSchema), nodes.remove(forest.top) != null, nodes);
     }
 
     /** Returns whether a transaction is running. */
@@ -322,7 +284,7 @@ public final class TreeKernel
         if (unreadUntil == Commit.NEVER) {
             throw new IllegalStateException(unread);
         }
-        late.finish();
+        pending.late.finish();
         settle();
         tidy();
         Commit first = showsInitial() ? new Commit(revisions.generate(), host().reference()) : null;
@@ -369,9 +331,9 @@ public final class TreeKernel
     }
 
     private void submit(Commit commit) {
-        TreeOperation operation = encode(commit, ChangeWriter.Purpose.EDIT);
+        TreeOperation operation = codec.encode(commit, ChangeWriter.Purpose.EDIT);
         commit.firstOrder = commit.revision.order;
-        addPending(commit);
+        pending.add(commit);
         submitting = commit;
         try {
             host().submit(operation);
@@ -395,9 +357,9 @@ public final class TreeKernel
     @Override
     public ChannelOperation restore(JsonValue contents, int reference) throws ProtocolException {
         JsonObject json = JsonCasts.object(contents, "the operation of a tree");
-        late.finish();
+        pending.late.finish();
         host().changing();
-        if (!STALE_VERSION.equals(json.get("version"))) {
+        if (!CommitCodec.STALE_VERSION.equals(json.get("version"))) {
             TreeSummary.requireVersion(json, "the operation of a tree");
             if (repetition.anyStale()) {
                 repetition.hide();
@@ -407,7 +369,7 @@ public final class TreeKernel
         settle();
         Commit commit;
         try {
-            commit = decode(json, reference, true);
+            commit = codec.decode(json, reference, true);
         } finally {
             revisions.withAdopted = false;
             settled &= !repetition.keep();
@@ -421,7 +383,7 @@ public final class TreeKernel
             duplicates.restored();
         }
         made(commit);
-        addPending(commit);
+        pending.add(commit);
         host().received();
         return operation;
     }
@@ -450,13 +412,13 @@ public final class TreeKernel
 
     @Override
     public List<TreeEvent> sequenced(ChannelOperation operation, OperationContext context, boolean own) {
-        early.clear();
+        pending.early.clear();
         Commit commit = own ? commitOf(operation) : null;
         boolean known = commit != null && !commit.stale && commit.sentAs == null;
-        if (!late.isEmpty() && !known && (own || ((TreeOperation) operation).has("schema"))) {
-            late.finish();
+        if (!pending.late.isEmpty() && !known && (own || ((TreeOperation) operation).has("schema"))) {
+            pending.late.finish();
         }
-        late.finishBefore(context.minimumSequenceNumber());
+        pending.late.finishBefore(context.minimumSequenceNumber());
         if (commit != null && commit.undoable != null) {
             commit.undoable.sequenced(context.sequenceNumber());
         }
@@ -492,18 +454,14 @@ public final class TreeKernel
     public boolean prepareResubmission(Predicate<JsonValue> more) {
         int reference = host().reference();
         tidy();
-        if (!late.isEmpty() || !early.due(reference)) {
-            return true;
-        }
-        settled = false;
-        return early.advance(reference, this::encodeAgain, more);
+        return pending.prepare(reference, more);
     }
 
     @Override
     public ChannelOperation resubmit(ChannelOperation operation) {
         Commit commit = commitOf(operation);
         if (commit == timeline.pending.peekFirst()) {
-            rewritePending();
+            pending.rewrite();
         }
         revisions.ids.allocate();
         return Objects.requireNonNull(commit.operation);
@@ -511,15 +469,15 @@ public final class TreeKernel
 
     @Override
     public boolean encodesLate() {
-        return !late.isEmpty();
+        return !pending.late.isEmpty();
     }
 
     @Override
     public Withdrawal<ChannelOperation, TreeEvent> withdrawal() {
         host().changing();
         settled = false;
-        early.clear();
-        late.clear();
+        pending.early.clear();
+        pending.late.clear();
         timeline.pending.forEach(commit -> duplicates.due |= commit.undoesSequenced());
         return new TreeWithdrawal(this, timeline, repetition);
     }
@@ -536,7 +494,7 @@ public final class TreeKernel
     public List<TreeEvent> dropOldest(ChannelOperation operation) {
         showTrunk();
         IndependentCommits.dropOldest(timeline);
-        late.renew();
+        pending.late.renew();
         host().received();
         return List.of();
     }
@@ -585,7 +543,7 @@ public final class TreeKernel
     @Override
     public @Nullable String prepareSummary(int minimumSequenceNumber) {
         settled = false;
-        late.finishBefore(minimumSequenceNumber);
+        pending.late.finishBefore(minimumSequenceNumber);
         timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
         if (timeline.minimum < unreadUntil) {
             return unread;
@@ -645,7 +603,7 @@ public final class TreeKernel
             settle();
             if (settled) {
                 timeline.trim();
-                early.clear();
+                pending.early.clear();
                 retention.sweep();
                 duplicates.sweep();
             }
@@ -673,7 +631,7 @@ public final class TreeKernel
             boolean local = own != null && repetition.identify(own, json, author, reference);
             forest.expiredOrder = timeline.after(context.minimumSequenceNumber());
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
-            Commit commit = decode(json, reference, false);
+            Commit commit = codec.decode(json, reference, false);
             commit.local = local;
             if (own == null) {
                 host().applied(commit, context.clientId());
@@ -688,138 +646,7 @@ public final class TreeKernel
         }
     }
 
-    /* Reads an operation in the current view, and applies it. */
-    private Commit decode(JsonObject json, int reference, boolean restored) throws ProtocolException {
-        Session author = revisions.session(json.string("originatorId"));
-        Commit commit = new Commit(revisions.read(json.require("revision"), author), reference);
-        if (commit.revision.sequenced || commit.revision.session != author) {
-            throw new ProtocolException("the revision " + json.require("revision").toJson() + " is not a new one");
-        }
-        revisions.withAdopted = restored;
-        commit.metadata = json.get("customMetadata");
-        commit.follow(timeline.newest());
-        timeline.begin(commit);
-        boolean done = false;
-        try {
-            commit.changes = ChangeReader.apply(json.array("changeset"), forest, new Wire(revisions, commit));
-            done = true;
-        } finally {
-            if (!done) {
-                forest.revert(commit.log, 0);
-            }
-        }
-        timeline.pushed(commit);
-        return commit;
-    }
-
-    /* Writes a commit in the current view, reads it back, and applies what was read. */
-    private TreeOperation encode(Commit commit, ChangeWriter.Purpose purpose) {
-        commit.follow(timeline.newest());
-        timeline.begin(commit);
-        commit.mentions = List.of();
-        Wire wire = new Wire(revisions, commit);
-        List<JsonValue> changeset = new ArrayList<>(1);
-        List<Change> changes = new ArrayList<>(1);
-        boolean done = false;
-        try {
-            for (Change change : commit.changes) {
-                JsonObject json = ChangeWriter.write(change, false, timeline, commit.revision, purpose);
-                changeset.add(json);
-                changes.add(ChangeReader.apply(json, forest, wire));
-                if (purpose == ChangeWriter.Purpose.EDIT) {
-                    forest.verify(change);
-                }
-            }
-            done = true;
-        } catch (ProtocolException e) {
-            throw new IllegalStateException("the operation for an edit cannot be read back: " + e.getMessage(), e);
-        } finally {
-            if (!done) {
-                forest.revert(commit.log, 0);
-            }
-        }
-        commit.changes = changes;
-        timeline.pushed(commit);
-        Session author = commit.revision.session;
-        commit.operation = new TreeOperation(JsonObject.builder()
-                .put("revision", revisions.write(commit.revision, author)).put("originatorId", author.json)
-                .put("changeset", new JsonArray(changeset))
-                .put("version", repetition.anyStale() ? STALE_VERSION : VERSION)
-                .putIfPresent(EditContext.YIELDS, commit.writeYields())
-                .putIfPresent(EditContext.UNDOES, commit.undoes > 0 ? JsonValue.of(commit.undoes) : null).build(), commit);
-        return commit.operation;
-    }
-
-    private TreeOperation encodeAgain(Commit commit) {
-        settled = false;
-        return encode(commit, ChangeWriter.Purpose.RESUBMISSION);
-    }
-
-    private void addPending(Commit commit) {
-        commit.local = true;
-        commit.stale = repetition.anyStale();
-        timeline.pending.addLast(commit);
-        timeline.written = null;
-        timeline.fragilePending |= commit.fragile();
-    }
-
-    private void rewritePending() {
-        int reference = host().reference();
-        List<Commit> commits = new ArrayList<>(timeline.pending);
-        boolean current = !repetition.anyStale();
-        boolean own = true;
-        for (Commit commit : commits) {
-            current &= commit.reference >= timeline.lastRemote;
-            own &= revisions.isOwn(commit.revision);
-        }
-        if (current && own) {
-            commits.forEach(commit -> commit.reference = reference);
-            return;
-        }
-        host().changing();
-        settled = false;
-        if (!own) {
-            // Commits can have been restored to a tree with the same content, but a later schema.
-            early.clear();
-            repetition.validate();
-        }
-        encodePending(encodesLate());
-    }
-
-    /** Encodes the pending commits for the present state, now or {@linkplain LateEncoding later}. */
-    void encodePending(boolean later) {
-        late.clear();
-        boolean canWait = true;
-        int reference = host().reference();
-        List<Commit> commits = new ArrayList<>(timeline.pending);
-        timeline.showTrunk(timeline.end());
-        timeline.pending.clear();
-        timeline.showOwn(reference);
-        for (Commit commit : commits) {
-            if (!revisions.isOwn(commit.revision)) {
-                revisions.adopt(commit.revision);
-            }
-            // The container expects an operation even for a commit without changes.
-            commit.changes = commit.changesAt(reference);
-            commit.reference = reference;
-            commit.overtakenAt = Commit.NEVER;
-            commit.lostAt = Commit.NEVER;
-            commit.repeats = false;
-            commit.sentAs = null;
-            if (later) {
-                canWait &= late.add(commit);
-            } else if (!early.use(commit, reference)) {
-                encodeAgain(commit);
-            }
-            addPending(commit);
-        }
-        if (!canWait) {
-            late.finish();
-        }
-        host().received();
-    }
-
-    private Host host() {
+    Host host() {
         return Objects.requireNonNull(host);
     }
 }

@@ -1,0 +1,107 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.internal.RepeatingKernel;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Adds this client's commits to the timeline, and encodes them again for a resubmission. */
+final class PendingCommits {
+    final EarlyEncoding early;
+    final LateEncoding late;
+    private final TreeKernel kernel;
+    private final Timeline timeline;
+    private final Revisions revisions;
+    private final Repetition repetition;
+    private final CommitCodec codec;
+
+    PendingCommits(TreeKernel kernel, Timeline timeline, Repetition repetition, CommitCodec codec) {
+        this.kernel = kernel;
+        this.timeline = timeline;
+        this.repetition = repetition;
+        this.codec = codec;
+        revisions = timeline.revisions;
+        early = new EarlyEncoding(timeline);
+        late = new LateEncoding(timeline, this::encodeAgain);
+    }
+
+    void add(Commit commit) {
+        commit.local = true;
+        commit.stale = repetition.anyStale();
+        timeline.pending.addLast(commit);
+        timeline.written = null;
+        timeline.fragilePending |= commit.fragile();
+    }
+
+    /** See {@link RepeatingKernel#prepareResubmission}. */
+    boolean prepare(int reference, Predicate<JsonValue> more) {
+        if (!late.isEmpty() || !early.due(reference)) {
+            return true;
+        }
+        kernel.unsettle();
+        return early.advance(reference, this::encodeAgain, more);
+    }
+
+    /** Gives all commits the present reference sequence number, and encodes them again if that changes their view. */
+    void rewrite() {
+        int reference = kernel.host().reference();
+        List<Commit> commits = new ArrayList<>(timeline.pending);
+        boolean current = !repetition.anyStale();
+        boolean own = true;
+        for (Commit commit : commits) {
+            current &= commit.reference >= timeline.lastRemote;
+            own &= revisions.isOwn(commit.revision);
+        }
+        if (current && own) {
+            commits.forEach(commit -> commit.reference = reference);
+            return;
+        }
+        kernel.host().changing();
+        kernel.unsettle();
+        if (!own) {
+            // Commits can have been restored to a tree with the same content, but a later schema.
+            early.clear();
+            repetition.validate();
+        }
+        encodeAll(!late.isEmpty());
+    }
+
+    /** Encodes the pending commits for the present state, now or {@linkplain LateEncoding later}. */
+    void encodeAll(boolean later) {
+        late.clear();
+        boolean canWait = true;
+        int reference = kernel.host().reference();
+        List<Commit> commits = new ArrayList<>(timeline.pending);
+        timeline.showTrunk(timeline.end());
+        timeline.pending.clear();
+        timeline.showOwn(reference);
+        for (Commit commit : commits) {
+            if (!revisions.isOwn(commit.revision)) {
+                revisions.adopt(commit.revision);
+            }
+            // The container expects an operation even for a commit without changes.
+            commit.changes = commit.changesAt(reference);
+            commit.reference = reference;
+            commit.overtakenAt = Commit.NEVER;
+            commit.lostAt = Commit.NEVER;
+            commit.repeats = false;
+            commit.sentAs = null;
+            if (later) {
+                canWait &= late.add(commit);
+            } else if (!early.use(commit, reference)) {
+                encodeAgain(commit);
+            }
+            add(commit);
+        }
+        if (!canWait) {
+            late.finish();
+        }
+        kernel.host().received();
+    }
+
+    private TreeOperation encodeAgain(Commit commit) {
+        kernel.unsettle();
+        return codec.encode(commit, ChangeWriter.Purpose.RESUBMISSION);
+    }
+}
