@@ -2,7 +2,6 @@ package dev.thalweg.dds.sequence.internal;
 
 import dev.thalweg.json.JsonObject;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +21,6 @@ public final class Sequence {
 
     /* Compaction waits for this much garbage, because it costs about the same for one edit in a leaf as for many. */
     private static final int MAX_GARBAGE = 64;
-    private static final byte SELECTED = 1;
-    private static final byte STAMPED = 2;
 
     final RunTree tree;
     final LogicalOrder order = new LogicalOrder(this);
@@ -51,13 +48,16 @@ public final class Sequence {
     /** Whether the observer is not told of changes, because they cancel out. */
     boolean muted;
     private final Positions positions = new Positions(this);
-    private final List<Run> selection = new ArrayList<>();
+    private final Selection selection;
+    private final Acknowledgements acknowledgements;
 
     /** Creates an empty sequence whose tree has nodes of a given size, at least 4. Tests use small ones. */
     public Sequence(SequenceObserver observer, int nodeCapacity) {
         this.observer = observer;
         tree = new RunTree(nodeCapacity);
         compaction = new Compaction(tree, markers);
+        selection = new Selection(this, tree);
+        acknowledgements = new Acknowledgements(this, tree, selection);
     }
 
     /** Adds an observer, which is notified after the others. */
@@ -116,7 +116,7 @@ public final class Sequence {
             stamp.tracked = tracked;
         }
         if (edit instanceof SequenceEdit.Insert insert) {
-            Run left = unitBefore(insert.position(), null);
+            Run left = selection.unitBefore(insert.position(), null);
             Run run = newRun(insert, stamp);
             tree.insertAfter(left, run, stamp);
             observer.inserted(insert.position(), run);
@@ -125,16 +125,16 @@ public final class Sequence {
             }
             copies.inserted(run, insert.original(), left);
         } else if (edit != null) {
-            select(List.of(edit), null, stamp);
-            for (int i = 0; i < selection.size(); i++) {
-                Run run = selection.get(i);
+            selection.select(List.of(edit), null, stamp);
+            for (int i = 0; i < selection.runs.size(); i++) {
+                Run run = selection.runs.get(i);
                 JsonObject before = run.properties;
                 stamp(run, stamp);
                 if (tracked != null) {
                     tracked.tag(run, before);
                 }
             }
-            selection.clear();
+            selection.runs.clear();
         }
         return stamp;
     }
@@ -159,7 +159,7 @@ public final class Sequence {
         View view = new View(sender, reference, false, Integer.MAX_VALUE);
         Stamp stamp = new Stamp(edit, reference);
         if (edit instanceof SequenceEdit.Insert insert) {
-            Run left = unitBefore(insert.position(), view);
+            Run left = selection.unitBefore(insert.position(), view);
             inspect(edit);
             window.add(stamp, sender, reference, sequenceNumber);
             Run run = newRun(insert, stamp);
@@ -183,11 +183,11 @@ public final class Sequence {
             return;
         }
         stamp.sequenceNumber = sequenceNumber;
-        select(List.of(edit), view, stamp);
+        selection.select(List.of(edit), view, stamp);
         inspect(edit);
         window.add(stamp, sender, reference, sequenceNumber);
-        for (int i = 0; i < selection.size(); i++) {
-            Run run = selection.get(i);
+        for (int i = 0; i < selection.runs.size(); i++) {
+            Run run = selection.runs.get(i);
             JsonObject before = run.properties;
             Tracked recording = run.shown > 0 ? tracked : null;
             if (!(edit instanceof SequenceEdit.Annotate) && run.removedAt() == Stamp.PENDING) {
@@ -199,12 +199,12 @@ public final class Sequence {
                 recording.tag(run, before);
             }
         }
-        finishSelection(stamp);
+        selection.finish(stamp);
     }
 
     private void inspect(SequenceEdit edit) {
         if (inspector != null) {
-            inspector.inspect(edit, selection);
+            inspector.inspect(edit, selection.runs);
         }
     }
 
@@ -221,103 +221,10 @@ public final class Sequence {
         stamp.reverted = null;
         dropAbandoned();
         pendingSent -= stamp.sentCount();
-        if (stamp.edit == null) {
-            return;
+        if (stamp.edit != null) {
+            self = window.sender(clientId);
+            acknowledgements.apply(stamp, reference, sequenceNumber);
         }
-        self = window.sender(clientId);
-        View view = new View(self, reference, false, Integer.MAX_VALUE);
-        if (stamp.edit instanceof SequenceEdit.Insert) {
-            if (stamp.sentCount() > 0) {
-                acknowledgeInsertion(stamp, view, sequenceNumber);
-            } else if (stamp.size() == 0) {
-                // It gets no sequence number, and a view after it must not include the edit that gets its order next.
-                stamp.order = Stamp.FIRST_PENDING - 1;
-            }
-            return;
-        }
-        obliterations.remove(stamp);
-        stamp.reference = reference;
-        select(stamp.sent(), view, stamp);
-        for (int i = 0; i < selection.size(); i++) {
-            selection.get(i).mark = SELECTED;
-        }
-        for (int i = 0; i < stamp.size(); i++) {
-            Run run = stamp.get(i);
-            if (run.mark == SELECTED) {
-                run.mark = STAMPED;
-            } else if (run.parent != null) {
-                unstamp(run, stamp);
-            }
-        }
-        stamp.clear();
-        window.add(stamp, self, reference, sequenceNumber);
-        for (int i = 0; i < selection.size(); i++) {
-            confirm(selection.get(i), stamp);
-        }
-        finishSelection(stamp);
-    }
-
-    private void confirm(Run run, Stamp stamp) {
-        if (run.mark != STAMPED) {
-            stamp(run, stamp);
-        } else {
-            stamp.add(run);
-            if (stamp.edit instanceof SequenceEdit.Annotate annotate) {
-                run.sequencedProperties = Properties.apply(run.sequencedProperties, annotate);
-                run.pendingAnnotations--;
-            } else {
-                RunTree.update(run, stamp);
-            }
-        }
-        run.mark = 0;
-    }
-
-    /* The edits go from right to left. */
-    private void acknowledgeInsertion(Stamp stamp, View view, int sequenceNumber) {
-        List<SequenceEdit> sent = stamp.sent();
-        @Nullable
-        Run[] lefts = new Run[sent.size()];
-        for (int splits = -1; splits != tree.chainSplits;) {
-            splits = tree.chainSplits;
-            for (int i = lefts.length - 1; i >= 0; i--) {
-                lefts[i] = unitBefore(((SequenceEdit.Insert) sent.get(i)).position(), view);
-            }
-        }
-        window.add(stamp, self, view.reference, sequenceNumber);
-        List<Run> runs = stamp.inOrder();
-        Run previous = null;
-        for (int i = lefts.length - 1, next = 0; i >= 0; i--) {
-            window.keep(lefts[i], sequenceNumber);
-            previous = next > 0 && lefts[i] == lefts[i + 1] ? previous : lefts[i];
-            for (int rest = ((SequenceEdit.Insert) sent.get(i)).length(); rest > 0 && next < runs.size();) {
-                Run run = runs.get(next++);
-                confirmInserted(run, previous, stamp);
-                copies.acknowledged(run);
-                order.sequenced(run);
-                previous = run;
-                rest -= run.length;
-            }
-        }
-    }
-
-    private void confirmInserted(Run run, @Nullable Run left, Stamp stamp) {
-        if (RunTree.nearest(run, Item.SEQUENCED, false) != left) {
-            if (run.shown > 0) {
-                observer.removed(RunTree.shownBefore(run), run);
-            }
-            tree.remove(run);
-            place(run, left);
-            if (run.shown > 0) {
-                observer.inserted(RunTree.shownBefore(run), run);
-            }
-        }
-        if (run.removals != null || obliterations.anySequenced()) {
-            // The obliterates that arrived while the run was pending were only a prediction.
-            run.removals = Link.filter(run.removals, Stamp::pending);
-            run.removedByOthers = false;
-            obliterateInserted(run, stamp);
-        }
-        refresh(run, stamp);
     }
 
     /** Returns this client's newest pending edit, or null if there is none. */
@@ -500,29 +407,8 @@ public final class Sequence {
         return run;
     }
 
-    /* Returns the run that ends at a position, splitting one if necessary; null for the start. */
-    private @Nullable Run unitBefore(int position, @Nullable View view) {
-        if (position <= 0) {
-            return null;
-        }
-        Run left = require(position - 1, view);
-        if (tree.foundOffset + 1 < left.length) {
-            tree.split(left, tree.foundOffset + 1);
-        }
-        return left;
-    }
-
-    private Run require(int position, @Nullable View view) {
-        Run run = tree.find(position, view);
-        if (run == null) {
-            throw new IllegalArgumentException("the edit refers to position " + position + ", but the length is "
-                    + (view == null ? length() : tree.root.lengthIn(view)));
-        }
-        return run;
-    }
-
     /* Pending insertions behind the left neighbour will be sequenced later, and so stay before the run. */
-    private void place(Run run, @Nullable Run left) {
+    void place(Run run, @Nullable Run left) {
         if (pending.isEmpty()) {
             tree.insertAfter(left, run, run.insertion);
             return;
@@ -533,7 +419,7 @@ public final class Sequence {
     }
 
     /* Only the client that has obliterated a range last can insert there without knowing the other obliterates. */
-    private void obliterateInserted(Run run, Stamp insertion) {
+    void obliterateInserted(Run run, Stamp insertion) {
         List<Stamp> around = obliterations.concurrent(run, insertion.reference);
         if (around.isEmpty()) {
             return;
@@ -547,94 +433,6 @@ public final class Sequence {
                 }
             }
         }
-    }
-
-    /* Selects the runs that edits affect, splitting those at their ends. That can split selected copies, too. */
-    private void select(List<SequenceEdit> edits, @Nullable View view, Stamp stamp) {
-        for (int splits = -1; splits != tree.chainSplits;) {
-            splits = tree.chainSplits;
-            selection.clear();
-            for (int i = 0; i < edits.size(); i++) {
-                if (edits.get(i) instanceof SequenceEdit.Remove remove) {
-                    select(remove.start(), remove.end(), view);
-                } else if (edits.get(i) instanceof SequenceEdit.Annotate annotate) {
-                    select(annotate.start(), annotate.end(), view);
-                } else {
-                    selectBetween((SequenceEdit.Obliterate) edits.get(i), view, stamp);
-                    return;
-                }
-            }
-        }
-    }
-
-    private void select(int start, int end, @Nullable View view) {
-        int position = Math.max(0, start);
-        Run run = position < end ? tree.find(position, view) : null;
-        if (run != null && tree.foundOffset > 0) {
-            run = tree.split(run, tree.foundOffset);
-        }
-        while (run != null) {
-            if (run.length > end - position) {
-                tree.split(run, end - position);
-            }
-            selection.add(run);
-            position += run.length;
-            run = position < end ? RunTree.adjacent(run, true) : null;
-            if (run != null && (view == null ? run.shown : run.lengthIn(view)) == 0) {
-                run = tree.find(position, view);
-            }
-        }
-    }
-
-    private void selectBetween(SequenceEdit.Obliterate edit, @Nullable View view, Stamp stamp) {
-        require(edit.first(), view);
-        require(edit.last(), view);
-        // Each end becomes a run of its own.
-        unitBefore(edit.first(), view);
-        unitBefore(edit.first() + 1, view);
-        unitBefore(edit.last(), view);
-        unitBefore(edit.last() + 1, view);
-        Run first = require(edit.first(), view);
-        Run last = require(edit.last(), view);
-        Run run = edit.first() <= edit.last() ? first : null;
-        int exactBefore = Math.min(first.removedAt(), last.removedAt());
-        for (; run != null; run = run == last ? null : RunTree.adjacent(run, true)) {
-            if (run == first && !edit.withFirst() || run == last && !edit.withLast()) {
-                continue;
-            }
-            if (obliterates(run, view, stamp)) {
-                selection.add(run);
-            } else if (run.insertion.sequenceNumber > stamp.reference) {
-                // A later view would contain this tombstone, and obliterate it.
-                exactBefore = Math.min(exactBefore, run.insertion.sequenceNumber);
-            }
-        }
-        obliterations.put(stamp, view != null, positions.anchor(edit.first(), view, true, false),
-                positions.anchor(edit.last(), view, false, false), exactBefore);
-    }
-
-    private boolean obliterates(Run run, @Nullable View view, Stamp stamp) {
-        if (view == null) {
-            return run.shown > 0;
-        }
-        if (run.pending()) {
-            // Predicts what obliterateInserted decides when the run is acknowledged.
-            return !stamp.pending() && obliterations.pendingAround(run, run.insertion.order).isEmpty();
-        }
-        return run.live > 0 || run.lengthIn(view) > 0;
-    }
-
-    private void finishSelection(Stamp stamp) {
-        if (stamp.range != null) {
-            window.bar(stamp.range.exactBefore(), stamp.sequenceNumber);
-        }
-        for (int i = 0; i < selection.size(); i++) {
-            Run run = selection.get(i);
-            if (run.anchors != null && run.live == 0) {
-                Anchor.slide(run);
-            }
-        }
-        selection.clear();
     }
 
     private static void link(Run run, Stamp removal) {
@@ -702,7 +500,7 @@ public final class Sequence {
         }
     }
 
-    private void refresh(Run run, Stamp cause) {
+    void refresh(Run run, Stamp cause) {
         int shown = run.shown;
         RunTree.update(run, cause);
         if (run.shown > shown && !muted) {
