@@ -1,10 +1,6 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.DeferredJoin;
-import dev.thalweg.container.internal.Rebasing;
-import dev.thalweg.driver.ConnectionRequest;
-import dev.thalweg.driver.DeltaConnection;
-import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Backoff;
@@ -13,16 +9,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
-import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Connected;
-import dev.thalweg.protocol.ConnectionMode;
-import dev.thalweg.protocol.DocumentMessage;
-import dev.thalweg.protocol.MessageType;
-import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
-import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.Signal;
-import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and opens a new connection, with a new client id, when one is lost.
  */
 /*
- *                   open()                connected()                  ready()
+ *                   open()                accepted()                   ready()
  *   DISCONNECTED ───────────▶ CONNECTING ────────────▶ CATCHING_UP ─────────────▶ CONNECTED
  *        ▲                        │                         │                         │
  *        └────────────────────────┴───────── drop() ────────┴─────────────────────────┘
@@ -68,8 +56,8 @@ final class Connection {
     final Reloading reloading;
     final RenamedComments comments = new RenamedComments();
     private final Container container;
-    private final Timers timers;
-    private final ContainerOptions options;
+    final Timers timers;
+    final ContainerOptions options;
     private final Backoff backoff;
     private ConnectionState state = ConnectionState.DISCONNECTED;
     private @Nullable DocumentService service;
@@ -83,7 +71,7 @@ final class Connection {
     List<String> scopes = Scopes.ALL;
     /** The same for the user. */
     JsonObject user = JsonObject.EMPTY;
-    private @Nullable Attempt attempt;
+    private @Nullable ConnectionAttempt attempt;
     private @Nullable Subscription timer;
     boolean refreshToken;
     private int refusedTokens;
@@ -198,7 +186,7 @@ final class Connection {
 
     /** Ensures write access because there is something to send: a client that was idle reconnects. */
     void write() {
-        Attempt reading = attempt;
+        ConnectionAttempt reading = attempt;
         if (idle && reading != null && state == ConnectionState.CONNECTED) {
             // Wait until the current message has been processed.
             timers.schedule(0, () -> {
@@ -217,8 +205,7 @@ final class Connection {
 
     /** Reconnects after a delay in milliseconds. If it is negative, the delay is that of the back-off. */
     void reconnect(Failure failure, double wait) {
-        boolean stable = attempt != null && attempt.clientId != null
-                && timers.now() - attempt.connectedAt >= options.stableAfterMillis();
+        boolean stable = attempt != null && attempt.isStable();
         if (attempt != null) {
             drop(failure);
         }
@@ -252,19 +239,10 @@ final class Connection {
 
     /** Assigns client sequence numbers to messages and sends them as one batch. */
     void send(List<OutboundMessage> outbound, int referenceSequenceNumber) {
-        Attempt open = attempt;
-        if (open == null || open.delta == null) {
+        if (attempt == null) {
             throw new IllegalStateException("not connected");
         }
-        List<DocumentMessage> messages = new ArrayList<>(outbound.size());
-        for (OutboundMessage message : outbound) {
-            messages.add(new DocumentMessage(++open.clientSequenceNumber, referenceSequenceNumber, message.type(),
-                    message.contents(), message.metadata(), message.compression()));
-            if (message.type() != MessageType.OP && message.type() != MessageType.NOOP) {
-                open.lastProposal = open.clientSequenceNumber;
-            }
-        }
-        open.delta.submit(messages);
+        attempt.send(outbound, referenceSequenceNumber);
     }
 
     /**
@@ -272,21 +250,13 @@ final class Connection {
      * Returns false instead if one of them was a proposal or a summary, whose loss only a disconnect can report.
      */
     boolean rewind(int clientSequenceNumber) {
-        Attempt open = attempt;
-        if (open == null || open.lastProposal >= clientSequenceNumber) {
-            return false;
-        }
-        open.clientSequenceNumber = clientSequenceNumber - 1;
-        return true;
+        return attempt != null && attempt.rewind(clientSequenceNumber);
     }
 
     /** Sends a signal. Does nothing without a connection, and waits while it may lead to another document. */
     void signal(String content, @Nullable String targetClientId) {
-        Attempt open = attempt;
-        DeltaConnection delta = open == null ? null : open.delta;
-        if (open != null && open.clientId != null && delta != null) {
-            open.signals.add(() -> delta.signal(content, targetClientId));
-            open.sendSignals();
+        if (attempt != null) {
+            attempt.signal(content, targetClientId);
         }
     }
 
@@ -354,7 +324,7 @@ final class Connection {
         stopTimer();
         // The batch of a merge can have lost all its edits, and is sent nevertheless.
         idle &= container.submissions.count() == 0 && whenWriting.isEmpty() && !container.merging;
-        Attempt opening = new Attempt(idle);
+        ConnectionAttempt opening = new ConnectionAttempt(container, idle);
         attempt = opening;
         change(ConnectionState.CONNECTING, reason);
         if (attempt != opening) {
@@ -366,23 +336,16 @@ final class Connection {
                 reconnect(Failure.temporary(0, "the service did not answer the connect request"));
             }
         });
-        Client own = container.services.client();
-        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE));
-        opening.delta = document
-                .connect(new ConnectionRequest(client, opening.idle ? ConnectionMode.READ : client.mode(),
-                        refreshToken), opening);
+        opening.open(document);
     }
 
     private void drop(Failure failure) {
-        Attempt old = attempt;
+        ConnectionAttempt old = attempt;
         attempt = null;
         nacks.disconnected();
         stopTimer();
         if (old != null) {
-            old.stopTimers();
-            if (old.delta != null) {
-                old.delta.close();
-            }
+            old.close();
         }
         container.deltas.pause();
         container.summarizer.lost(failure);
@@ -392,7 +355,46 @@ final class Connection {
         change(ConnectionState.DISCONNECTED, failure.message());
     }
 
-    private void ended(Failure failure) {
+    boolean isCurrent(ConnectionAttempt other) {
+        return attempt == other;
+    }
+
+    /** Called when the service has accepted the current attempt. */
+    void accepted(Connected connected) {
+        stopTimer();
+        refreshToken = false;
+        refusedTokens = 0;
+        scopes = connected.claims().scopes();
+        String userId = container.services.client().granted(connected.claims().user(), scopes).userId();
+        container.restores.userId = userId;
+        // The connection of a draft has no user before it is merged.
+        user = userId.isEmpty() ? user : connected.claims().user();
+        change(ConnectionState.CATCHING_UP, "connected");
+    }
+
+    /** Called when the current attempt has caught up. That notifies the listeners, after its resubmission. */
+    void ready() {
+        state = ConnectionState.CONNECTED;
+    }
+
+    /** Runs the tasks of {@link #whenWriting}. */
+    void runWritingTasks() {
+        List<Runnable> due = List.copyOf(whenWriting);
+        whenWriting.clear();
+        due.forEach(Runnable::run);
+    }
+
+    /** Called when an idle client has caught up without write access. */
+    void stayIdle() {
+        // An edit during the catch-up has cleared this, also one that is no longer pending.
+        idle = true;
+        if (container.submissions.count() > 0 || !whenWriting.isEmpty()) {
+            write();
+        }
+    }
+
+    /** Called when the service or the network has ended the current attempt. */
+    void ended(Failure failure) {
         int code = failure.code();
         if (code == Nacks.TOO_LARGE) {
             nacks.failed(failure);
@@ -423,198 +425,6 @@ final class Connection {
         if (timer != null) {
             timer.cancel();
             timer = null;
-        }
-    }
-
-    /** A connection, from the attempt to open it to its end. After it has been dropped, its events are ignored. */
-    private final class Attempt implements DeltaListener {
-        /* Whether a client with write access opened it as read-only. */
-        private final boolean idle;
-        private final List<Runnable> signals = new ArrayList<>();
-        private final ResubmissionWork resubmission = new ResubmissionWork(container, () -> attempt == this);
-        private @Nullable DeltaConnection delta;
-        private @Nullable String clientId;
-        private double connectedAt;
-        private int clientSequenceNumber;
-        private int lastProposal;
-        private boolean writes;
-        private boolean joined;
-        private boolean caughtUp;
-        private boolean leaveOverdue;
-        private boolean announced;
-        private @Nullable Subscription joinTimer;
-        private @Nullable Subscription leaveTimer;
-
-        Attempt(boolean idle) {
-            this.idle = idle;
-        }
-
-        @Override
-        public void connected(Connected connected) {
-            if (attempt != this || state != ConnectionState.CONNECTING) {
-                return;
-            }
-            stopTimer();
-            refreshToken = false;
-            refusedTokens = 0;
-            clientId = connected.clientId();
-            connectedAt = timers.now();
-            scopes = connected.claims().scopes();
-            String userId = container.services.client().granted(connected.claims().user(), scopes).userId();
-            container.restores.userId = userId;
-            // The connection of a draft has no user before it is merged.
-            user = userId.isEmpty() ? user : connected.claims().user();
-            change(ConnectionState.CATCHING_UP, "connected");
-            if (attempt == this) {
-                writes = connected.mode() == ConnectionMode.WRITE;
-                setReadOnly(!WriteScopes.allowAny(scopes) || !writes && !idle);
-            }
-            if (attempt == this) {
-                initialize(connected);
-            }
-        }
-
-        @Override
-        public void operations(List<SequencedMessage> messages) {
-            if (attempt == this) {
-                container.deltas.receive(messages);
-            }
-        }
-
-        @Override
-        public void nacked(List<Nack> received) {
-            if (attempt == this) {
-                nacks.received(received);
-            }
-        }
-
-        @Override
-        public void signalled(Signal signal) {
-            if (attempt == this) {
-                container.signals.received(signal);
-            }
-        }
-
-        @Override
-        public void disconnected(Failure failure) {
-            if (attempt == this) {
-                ended(failure);
-            }
-        }
-
-        private void initialize(Connected connected) {
-            if (writes) {
-                container.submissions.limit(connected.maxMessageSize());
-            }
-            container.audience.reset(connected.initialClients(), connected.clientId(),
-                    container.services.client().granted(connected.claims().user(), connected.claims().scopes()));
-            for (Signal signal : connected.initialSignals()) {
-                container.signals.received(signal);
-            }
-            if (attempt == this) {
-                container.deltas.connected(connected.clientId());
-                container.deltas.catchUp(connected.initialMessages());
-            }
-        }
-
-        void sendSignals() {
-            while (!signals.isEmpty() && !container.deltas.checking()) {
-                signals.remove(0).run();
-            }
-        }
-
-        void proceed() {
-            sendSignals();
-            if (writes && !joined) {
-                awaitJoin();
-            } else if (!writes && !caughtUp) {
-                return;
-            } else if (writes && leaveAwaited()) {
-                awaitLeave();
-            } else if (writes && deferrals.withdrawIfDue()) {
-                advanced();
-            } else if (!writes || readOnly
-                    || (container.store == null || container.store.prepare()) && resubmission.isDone()) {
-                ready();
-            }
-        }
-
-        private void ready() {
-            stopTimers();
-            boolean resubmits = writes && !readOnly;
-            if (resubmits) {
-                container.submissions.flush();
-            }
-            state = ConnectionState.CONNECTED;
-            // Resubmit before listeners are notified, because they may submit edits.
-            if (resubmits) {
-                container.inbound.resubmit();
-                resubmission.end();
-            }
-            if (attempt == this) {
-                container.events.tell(new ContainerEvent.ConnectionChanged(state, clientId, "caught up"));
-            }
-            container.submissions.returns.endIfDecided();
-            container.parts.blobs.failIfReadOnly();
-            if (resubmits) {
-                // This client's join keeps the minimum sequence number at its own. Send a noop for the messages
-                // processed since.
-                container.noops.received();
-            }
-            if (attempt == this) {
-                announced = true;
-                container.stores.connectionChanged(true, clientId);
-                container.restores.caughtUp();
-            }
-            if (attempt == this && writes) {
-                List<Runnable> due = List.copyOf(whenWriting);
-                whenWriting.clear();
-                due.forEach(Runnable::run);
-            } else if (idle) {
-                // An edit during the catch-up has cleared this, also one that is no longer pending.
-                Connection.this.idle = true;
-                if (container.submissions.count() > 0 || !whenWriting.isEmpty()) {
-                    write();
-                }
-            }
-        }
-
-        private boolean leaveAwaited() {
-            String old = container.submissions.inFlightOn();
-            return old != null && !leaveOverdue && !old.equals(clientId) && container.quorum.member(old) != null;
-        }
-
-        private void awaitLeave() {
-            if (leaveTimer == null) {
-                leaveTimer = timers.schedule(options.leaveWaitMillis(), () -> {
-                    leaveTimer = null;
-                    leaveOverdue = true;
-                    advanced();
-                });
-            }
-        }
-
-        /* The join may have been broadcast before this client listened. Read it from the recorded messages. */
-        private void awaitJoin() {
-            if (caughtUp && joinTimer == null) {
-                joinTimer = timers.schedule(options.initialBackoffMillis(), () -> {
-                    joinTimer = null;
-                    caughtUp = false;
-                    container.deltas.catchUp(List.of());
-                });
-            }
-        }
-
-        /** Cancels both timers. */
-        void stopTimers() {
-            if (joinTimer != null) {
-                joinTimer.cancel();
-                joinTimer = null;
-            }
-            if (leaveTimer != null) {
-                leaveTimer.cancel();
-                leaveTimer = null;
-            }
         }
     }
 }

@@ -101,7 +101,7 @@ sealed interface PendingOp {
      *
      * @param edit the original operation
      */
-    record Repeated(Replacing owner, PendingOp edit) implements PendingOp {
+    record Repeated(EditTransfer owner, PendingOp edit) implements PendingOp {
         @Override
         public String text() {
             return edit.text();

@@ -1,26 +1,16 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.OperationContext;
-import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
-import dev.thalweg.dds.internal.PositionalKernel;
-import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonNull;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,50 +19,33 @@ import org.jspecify.annotations.Nullable;
  * sends the pending edits again.
  */
 /*
- * The previous container remains open offline until then, and accepts edits. Most are sent as they were encoded, and
- * applied when they are sequenced. Edits with positions are restored in the new container if their channel has the
- * content for which they were made, and encoded again there. When nothing is pending any more in either container, the
- * new one takes over.
+ * The previous container remains open offline until then, and accepts edits. When nothing is pending any more in either
+ * container, the new one takes over.
  */
-final class Replacing implements PendingOp.Owner {
+final class Replacing {
     private static final int UNAUTHORIZED = 401;
-    private static final String DELETED = "the document was deleted, and another one has its id";
-    private static final String MAY_BE_STORED = "the service may have stored it before";
-    private static final String OVERWRITTEN = "another client may have written its key since";
-    private static final String MISSING = "its part of the document no longer exists";
 
+    /** The new container, while one is loaded. */
+    @Nullable
+    Container next;
+    /** Whether the service has lost edits, and whether another document has the id. */
+    boolean restored;
+    boolean recreated;
     private final Container previous;
     private final Listener<? super Replacement> listener;
-    private final List<UnsentEdit> unsent = new ArrayList<>();
-    /* The operations of `unsent`. They remain pending in the previous container, so that it never counts as saved. */
-    private final List<PendingOp> refused = new ArrayList<>();
-    /* The edits that were sent again. */
-    private final List<PendingOp.Edit> repeated = new ArrayList<>();
-    /* Those of them that were rejected, or whose place was deleted before they were sequenced. */
+    private final EditTransfer transfer;
+    /* The repeated edits that were rejected, or whose place was deleted before they were sequenced. */
     private final List<UnsentEdit> returned = new ArrayList<>();
-    /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
-    private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
-    /* The paths and keys that the taken edits write, and the sequenced contents of the maps with an undo. */
-    private final Set<String> written = new HashSet<>();
-    private final Map<Channel, JsonObject> maps = new HashMap<>();
-    /* The undos that must not replace another value, by path and key. The service defers them if one arrives first. */
-    private final Map<String, PendingOp.Edit> yielding = new HashMap<>();
-    /* Whether edits were taken. Later ones need no rebasing, because the previous container processes no messages. */
-    private boolean rebased;
-    /* The sequence number of the new container when edits were taken last. */
-    private int takenAt;
-    private @Nullable Container next;
     private @Nullable Subscription events;
     private @Nullable Subscription forwarding;
     /* The local ids of the pending blobs whose upload has begun. */
     private final Set<String> uploaded = new HashSet<>();
     private boolean sending;
-    private boolean restored;
-    private boolean recreated;
 
     Replacing(Container previous, Listener<? super Replacement> listener) {
         this.previous = previous;
         this.listener = listener;
+        transfer = new EditTransfer(previous, this);
     }
 
     /** Loads the document, and again after a delay if the service cannot be reached. */
@@ -84,7 +57,7 @@ final class Replacing implements PendingOp.Owner {
                         next = container;
                         restored |= previous.deltas.diverged();
                         recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
-                        expected.replaceAll((channel, snapshot) -> null);
+                        transfer.forgetSnapshots();
                         container.schema = previous.schema;
                         if (!recreated) {
                             // A backup that was restored may be older than an initial object.
@@ -93,7 +66,7 @@ final class Replacing implements PendingOp.Owner {
                         events = container.subscribe(event -> on(container, event));
                         forwarding = container.onRejectedEdit(edit -> {
                             // Equal snapshots can now hide different removed content, which an undo would bring back.
-                            expected.replaceAll((channel, snapshot) -> null);
+                            transfer.forgetSnapshots();
                             previous.submissions.reject(edit, 0);
                         });
                         container.submissions.returns.keeper = new Collector();
@@ -139,6 +112,16 @@ final class Replacing implements PendingOp.Owner {
         advance();
     }
 
+    /* Returns whether a copy of the store has sent a pending batch meanwhile. */
+    private static boolean isOvertaken(Container container) {
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            if (container.parts.recent.has(batch.batchId)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void advance() {
         Container container = next;
         if (container == null || sending) {
@@ -153,11 +136,11 @@ final class Replacing implements PendingOp.Owner {
             for (PendingBatch batch : container.submissions.take()) {
                 for (PendingOp edit : batch.remaining()) {
                     if (!edit.automatic()) {
-                        refuse(edit, "the document was closed again");
+                        transfer.refuse(edit, "the document was closed again");
                     }
                 }
             }
-            unsent.addAll(container.submissions.refused);
+            transfer.unsent.addAll(container.submissions.refused);
             later(previous.services.options().maximumBackoffMillis());
         } else if (container.connectionState() == ConnectionState.CONNECTED) {
             sending = true;
@@ -165,11 +148,7 @@ final class Replacing implements PendingOp.Owner {
                 return;
             }
             if (!container.dirty()) {
-                previous.flush();
-                if (!rebased) {
-                    prepare(container);
-                }
-                send(container, previous.submissions.take());
+                transfer.sendPending(container);
             }
             sending = false;
             if (!container.dirty()) {
@@ -210,49 +189,30 @@ final class Replacing implements PendingOp.Owner {
         container.inbound.afterMessage(this::advance);
     }
 
-    /* Adapts the pending edits to the last state of the previous container. */
-    private void prepare(Container container) {
-        previous.inbound.withDelayedTasks(() -> {
-            previous.restores.followCopies();
-            for (Channel channel : previous.stores.channels()) {
-                if (channel.pendingCount() > 0 && ChannelDriver.positional(channel.object()) != null
-                        && isUnchanged(container, channel)) {
-                    // No edit has arrived, so an undo can be dropped whose content another client has brought back.
-                    var unused = previous.restores.reconcile(channel);
-                }
-            }
-        });
-        previous.flush();
-        if (previous.store != null) {
-            // Further edits build on the new form.
-            previous.store.withdrawn(List.of(), false);
-        }
-    }
-
     private void handOver(Container container) {
         String reason = "the document was loaded again";
         if (recreated || restored) {
             container.cause = recreated ? Replacement.Cause.RECREATED : Replacement.Cause.RESTORED;
-            reason = recreated ? DELETED : "the service has lost edits that it had acknowledged";
-            unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
+            reason = recreated ? EditTransfer.DELETED : "the service has lost edits that it had acknowledged";
+            transfer.unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
         }
         container.submissions.returns.end();
         container.submissions.returns.keeper = null;
         // Neither container has received a message about such a deletion.
-        for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, repeated)) {
+        for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, transfer.repeated)) {
             if (!returned.contains(UnsentEdit.of(edit, Returns.DELETED))) {
-                refuse(edit, Returns.DELETED);
+                transfer.refuse(edit, Returns.DELETED);
             }
         }
-        unsent.addAll(container.submissions.refused);
+        transfer.unsent.addAll(container.submissions.refused);
         container.submissions.refused.clear();
         if (previous.store != null) {
-            unsent.addAll(previous.submissions.refused);
+            transfer.unsent.addAll(previous.submissions.refused);
         }
         previous.submissions.returns.replaced(container, returned);
-        previous.submissions.stored(refused);
+        previous.submissions.stored(transfer.refused);
         try {
-            listener.on(new Replacement(container, unsent));
+            listener.on(new Replacement(container, transfer.unsent));
         } finally {
             previous.connection.close(Failure.permanent(Connection.GONE, reason));
         }
@@ -267,229 +227,6 @@ final class Replacing implements PendingOp.Owner {
             forwarding.cancel();
         }
     }
-
-    private void send(Container container, List<PendingBatch> batches) {
-        Map<Channel, Boolean> unchanged = new HashMap<>();
-        Set<PendingBatch> arrived = arrived(container, batches);
-        for (PendingBatch batch : batches) {
-            if (arrived.contains(batch)) {
-                batch.remaining().forEach(edit -> skip(container, edit, unchanged));
-                continue;
-            }
-            boolean sent = batch.clientId() != null || batch.inherited;
-            List<PendingOp> edits = new ArrayList<>();
-            batch.remaining().forEach(edit -> edits.addAll(rebase(container, edit, unchanged)));
-            List<PendingOp> operations = container.submissions.collect(() -> {
-                for (PendingOp edit : edits) {
-                    String refusal = edit instanceof PendingOp.Edit undo && mayOverwrite(container, undo, batch)
-                            ? OVERWRITTEN
-                            : submit(container, edit, sent, unchanged);
-                    if (refusal != null) {
-                        refuse(edit, refusal);
-                    } else if (edit instanceof PendingOp.Edit change && !change.automatic()) {
-                        repeated.add(change);
-                    }
-                }
-            });
-            if (!operations.isEmpty()) {
-                // Copies of a store recognize the batch by its id.
-                container.submissions.pending
-                        .add(new PendingBatch(operations, previous.store == null ? null : batch.batchId));
-            }
-        }
-        unchanged.forEach((channel, applied) -> expected.put(channel,
-                applied ? PositionalKernel.comparable(Objects.requireNonNull(channel.object())) : null));
-        rebased = true;
-        takenAt = container.sequenceNumber();
-        if (container.dirty()) {
-            container.inbound.resubmit();
-        }
-    }
-
-    /* Returns the batches that the document has. A connection's batches arrive in their order. */
-    private Set<PendingBatch> arrived(Container container, List<PendingBatch> batches) {
-        Set<PendingBatch> arrived = new HashSet<>();
-        String sender = null;
-        for (int i = batches.size() - 1; i >= 0; i--) {
-            PendingBatch batch = batches.get(i);
-            if (container.parts.recent.has(batch.resubmissionId(""))
-                    || sender != null && sender.equals(batch.clientId())) {
-                arrived.add(batch);
-                sender = previous.store == null ? batch.clientId() : null;
-            }
-        }
-        return arrived;
-    }
-
-    /* Only a write is certain to be done. An earlier replacement may have left out any other edit of the batch. */
-    private void skip(Container container, PendingOp operation, Map<Channel, Boolean> unchanged) {
-        if (operation instanceof PendingOp.Edit edit) {
-            if (ChannelDriver.positional(edit.owner().object()) != null) {
-                unchanged.put(edit.owner(), false);
-            } else if (edit.operation().repeatable(true) && container.stores.resolve(edit.owner().path()) != null) {
-                written.add(edit.owner().path() + "/" + key(edit));
-                return;
-            }
-        }
-        if (!operation.automatic() && !(operation.owner() instanceof DataStores)) {
-            refuse(operation, MAY_BE_STORED);
-        }
-    }
-
-    /* Returns whether a copy of the store has sent a pending batch meanwhile. */
-    private static boolean isOvertaken(Container container) {
-        for (PendingBatch batch : container.submissions.pending.batches) {
-            if (container.parts.recent.has(batch.batchId)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /*
-     * Returns the edits that stand for one in the last state of the previous container. Before the first edit with
-     * positions in a channel, notes whether the new container shows the state that they need.
-     */
-    private List<PendingOp> rebase(Container container, PendingOp operation, Map<Channel, Boolean> unchanged) {
-        if (!(operation instanceof PendingOp.Edit edit) || ChannelDriver.positional(edit.owner().object()) == null) {
-            return List.of(operation);
-        }
-        // A channel that the same batch creates is missing so far.
-        boolean same = unchanged.computeIfAbsent(edit.owner(), channel -> channel.attachedAt() < 0
-                && container.stores.resolve(channel.path()) == null || isUnchanged(container, channel));
-        return same && !rebased ? previous.submissions.collect(() -> edit.owner().resubmit(edit)) : List.of(operation);
-    }
-
-    /* An edit that the service has stored has changed the channel, so it is not applied twice. */
-    private boolean isUnchanged(Container container, Channel channel) {
-        Channel loaded = container.stores.resolve(channel.path());
-        // A removal that was taken hides what others have written there since, and its undo would lack that.
-        SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null
-                || expected.containsKey(channel) && loaded.remoteAt() > takenAt ? null : loaded.object();
-        SharedObject<?, ?> before = channel.quarantine() != null ? null : channel.object();
-        // After a restore, operations may name edits that the service has lost.
-        return now != null && before != null && (!restored || channel.attachedAt() < 0)
-                && PositionalKernel.comparable(now).equals(
-                        expected.containsKey(channel) ? expected.get(channel)
-                                : previous.stores.sequencedSnapshot(before));
-    }
-
-    private void refuse(PendingOp edit, String reason) {
-        refused.add(edit);
-        unsent.add(UnsentEdit.of(edit, reason));
-    }
-
-    /* Submits an edit if the document needs it. Returns why that is impossible, or null. */
-    private @Nullable String submit(Container container, PendingOp edit, boolean sent,
-            Map<Channel, Boolean> unchanged) {
-        if (edit.automatic()) {
-            return null;
-        }
-        if (recreated) {
-            return DELETED;
-        }
-        if (!container.writable()) {
-            return "the client may not write any more";
-        }
-        return switch (edit) {
-            case PendingOp.Edit change when unchanged.containsKey(change.owner()) -> {
-                boolean applied = Boolean.TRUE.equals(unchanged.get(change.owner()))
-                        && StashedEdits.apply(container, StoredOperation.of(edit));
-                unchanged.put(change.owner(), applied);
-                yield applied ? null : "it has positions in a structure that has changed since";
-            }
-            case PendingOp.Edit change -> repeat(container, change, sent);
-            case PendingOp.Attach attach ->
-                    create(container, edit, container.stores.resolve(attach.channel().path()) != null);
-            case PendingOp.AttachStore attach ->
-                    create(container, edit, container.stores.all().containsKey(attach.store().id()));
-            case PendingOp.Alias alias -> null;
-            case PendingOp.Allocate ignored -> null;
-            case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
-            case PendingOp.Stored stored -> stored.operation().unsent("").path().isEmpty() ? null
-                    : "it was stored for an earlier state of the document";
-            case PendingOp.Repeated again -> submit(container, again.edit(), sent, unchanged);
-        };
-    }
-
-    private @Nullable String repeat(Container container, PendingOp.Edit edit, boolean sent) {
-        ChannelOperation operation = edit.operation();
-        if (!operation.repeatable(false)) {
-            return "it has a result, which is unknown, or depends on the previous state";
-        }
-        // A restore that this client has missed may have reverted the same edit as an undo.
-        if (!operation.repeatable(sent || edit.undoes() > 0)) {
-            return MAY_BE_STORED;
-        }
-        if (restored && !operation.repeatableAfterRestore(container.sequenceNumber())) {
-            return "it depends on edits that the service has lost";
-        }
-        if (container.stores.resolve(edit.owner().path()) == null) {
-            return MISSING;
-        }
-        written.add(edit.owner().path() + "/" + key(edit));
-        container.submissions.submit(new PendingOp.Repeated(this, edit));
-        return null;
-    }
-
-    /* An undo in a map yields to the write of another client, unless it follows a pending write of its own key. */
-    private boolean mayOverwrite(Container container, PendingOp.Edit undo, PendingBatch batch) {
-        Channel map = undo.owner();
-        if (undo.undoes() == 0 || !undo.operation().repeatable(true)
-                || written.contains(map.path() + "/" + key(undo))) {
-            return false;
-        }
-        yielding.put(map.path() + "/" + key(undo), undo);
-        return map.remoteAt() > batch.reference || isOverwritten(container, undo);
-    }
-
-    private boolean isOverwritten(Container container, PendingOp.Edit undo) {
-        Channel loaded = container.stores.resolve(undo.owner().path());
-        return loaded != null && loaded.object() instanceof SharedMap map
-                && !Objects.equals(map.get(key(undo)), sequenced(undo.owner()).get(key(undo)));
-    }
-
-    private JsonObject sequenced(Channel map) {
-        return maps.computeIfAbsent(map, channel -> {
-            SharedObject<?, ?> object = channel.object();
-            JsonValue all = object == null ? null : previous.stores.sequencedSnapshot(object);
-            return all instanceof JsonObject entries ? entries : JsonObject.EMPTY;
-        });
-    }
-
-    private static String key(PendingOp.Edit edit) {
-        return StoredOperation.string(edit.operation().toJson(), "key");
-    }
-
-    private static @Nullable String create(Container container, PendingOp creation, boolean exists) {
-        return exists || StashedEdits.apply(container, StoredOperation.of(creation)) ? null : MISSING;
-    }
-
-    @Override
-    public void acknowledge(PendingOp operation, OperationContext context) {
-        Container container = next;
-        if (container != null) {
-            container.inbound.repeated(operation.text(), context);
-        }
-    }
-
-    @Override
-    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
-    public void resubmit(PendingOp operation) {
-        if (next != null && operation instanceof PendingOp.Repeated sent && sent.edit() instanceof PendingOp.Edit undo
-                && yielding.get(undo.owner().path() + "/" + key(undo)) == undo && isOverwritten(next, undo)) {
-            refuse(undo, OVERWRITTEN);
-        } else if (next != null) {
-            PendingOp renamed = operation instanceof PendingOp.Repeated again
-                    && again.edit() instanceof PendingOp.Edit edit
-                            ? previous.connection.comments.rename(edit, next.user())
-                            : null;
-            next.submissions.submit(renamed == null ? operation : new PendingOp.Repeated(this, renamed));
-        }
-    }
-
-    @Override
-    public void rollback(PendingOp operation) {}
 
     /** Collects what the new container returns. It copies no state, because the previous container shows the edits. */
     private final class Collector implements Returns.Keeper {
