@@ -6,18 +6,14 @@ import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.Merged;
 import dev.thalweg.eventgraph.internal.PrefixVector;
 import dev.thalweg.eventgraph.internal.TextHost;
-import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.ThrowableCollector;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -45,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * Two replicas with the same agent, for example after a file was copied, have different events with the same ids and
  * would take them for their own. Therefore a full pull compares digests of the events that both sides have, before
  * anything is merged. If they differ, all events are pulled again, and the merge names the agent.
- *
- * This is one file because pulls and pushes form one state machine: each continues with the other, and both update what
- * the hub is known to have. Batch sizes and digests are in PushBatches and EventDigest.
  */
 public final class SyncClient<C> {
     /** The failure of an exchange that has received all events but may not send this replica's own. */
@@ -55,40 +48,23 @@ public final class SyncClient<C> {
             "the token allows no edits, so those that were made here are not sent");
     /** The failure of an exchange that was stopped. */
     static final Failure STOPPED = Failure.temporary(0, "the exchange was stopped");
-    private static final Failure NO_PROGRESS = Failure.temporary(0,
-            "the service has more events but does not send them");
-    private static final int TOO_LARGE = 413;
 
     private final SyncDocument<C> document;
-    private final SyncTransport hub;
-    private final SyncLimits limits;
+    final SyncTransport hub;
+    final SyncLimits limits;
     private final Changes<C> changes;
-    private @Nullable Exchange current;
+    private @Nullable SyncExchange current;
     private final List<Outcome<SyncReport>> waiting = new ArrayList<>();
     private boolean waitingPull;
-    private final EventDigest digest;
-    private final PushBatches batches;
-    /* The events that the hub had at the last contact. */
-    private PrefixVector hubVersion = new PrefixVector(Map.of(), 0);
-    /* These events, and those of the pushes that have no response yet. */
-    private PrefixVector sentVersion = new PrefixVector(Map.of(), 0);
-    /* Whether hubVersion can be relied on. Otherwise the next exchange begins with a full pull. */
-    private boolean upToDate;
-    /* The number of events that the hub had at the last pull, or -1 if it does not say. */
-    private int position = -1;
-    /* The entries of hubVersion that have changed since. */
-    private Map<String, Integer> recent = new HashMap<>();
-    /* The number of calls of reconnected. */
-    private int connection;
-    /* Whether this agent's events and the last ones of the others were compared with a hub without digests. */
-    private boolean compared;
-    private Function<String, @Nullable Failure> serviceCheck = id -> null;
-    private @Nullable String service;
-    private Runnable progress = () -> {};
-    private BooleanSupplier writable = () -> true;
-    private Predicate<List<EventRun>> pipelined = events -> false;
-    private int pullSize;
-    private boolean rejected;
+    final EventDigest digest;
+    final PushBatches batches;
+    private final HubKnowledge knowledge = new HubKnowledge();
+    Function<String, @Nullable Failure> serviceCheck = id -> null;
+    Runnable progress = () -> {};
+    BooleanSupplier writable = () -> true;
+    Predicate<List<EventRun>> pipelined = events -> false;
+    int pullSize;
+    boolean rejected;
 
     /**
      * Receives changes made by events from the hub.
@@ -168,7 +144,7 @@ public final class SyncClient<C> {
     /** Stops the current exchange because its requests will have no response. */
     void interrupted() {
         // A response may have been too large for the connection.
-        pullSize = current != null && current.pushes == 0 ? Math.max(1, pullSize / 2) : pullSize;
+        pullSize = current != null && !current.isPushing() ? Math.max(1, pullSize / 2) : pullSize;
         stop();
     }
 
@@ -189,23 +165,22 @@ public final class SyncClient<C> {
 
     /** Requires a full pull before anything else is sent, because the hub may have been restored or replaced. */
     void reconnected() {
-        connection++;
-        upToDate = false;
+        knowledge.reconnected();
     }
 
     /** Returns whether a full pull has completed since the last failure or new connection. */
     boolean isUpToDate() {
-        return upToDate;
+        return knowledge.upToDate;
     }
 
     /** Returns the number of the document's first events that the hub had at the last contact. */
     int acknowledgedEvents() {
-        return firstEvents(hubVersion);
+        return firstEvents(knowledge.hubVersion);
     }
 
     /** Like {@link #acknowledgedEvents()}, but counts pipelined pushes as acknowledged. */
     int deliveredEvents() {
-        return firstEvents(current != null && current.pushes > 0 && current.pipelining ? sentVersion : hubVersion);
+        return firstEvents(current != null && current.isPipelining() ? knowledge.sentVersion : knowledge.hubVersion);
     }
 
     private int firstEvents(PrefixVector version) {
@@ -216,7 +191,7 @@ public final class SyncClient<C> {
 
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
     public int acknowledgedEvents(String agent) {
-        return hubVersion.getOrDefault(agent, 0);
+        return knowledge.hubVersion.getOrDefault(agent, 0);
     }
 
     /**
@@ -253,9 +228,9 @@ public final class SyncClient<C> {
      * ignored. Pending callers receive a retryable failure. The next exchange continues from what both sides have.
      */
     public void stop() {
-        Exchange open = current;
+        SyncExchange open = current;
         current = null;
-        upToDate = false;
+        knowledge.upToDate = false;
         waitingPull = false;
         List<Outcome<SyncReport>> all = new ArrayList<>(waiting);
         waiting.clear();
@@ -269,12 +244,12 @@ public final class SyncClient<C> {
         if (current != null) {
             waiting.add(outcome);
             waitingPull |= pull;
-            if (current.pushes > 0 && current.pipelining) {
+            if (current.isPipelining()) {
                 current.push();
             }
             return;
         }
-        Exchange started = new Exchange(outcome);
+        SyncExchange started = new SyncExchange(this, document, knowledge, outcome);
         current = started;
         rejected = false;
         if (pull) {
@@ -284,8 +259,14 @@ public final class SyncClient<C> {
         }
     }
 
-    private void next() {
-        if (current != null || waiting.isEmpty()) {
+    boolean isCurrent(SyncExchange exchange) {
+        return current == exchange;
+    }
+
+    /** Called at the end of the current exchange. Starts one for the callers that have waited. */
+    void ended() {
+        current = null;
+        if (waiting.isEmpty()) {
             return;
         }
         List<Outcome<SyncReport>> all = new ArrayList<>(waiting);
@@ -330,285 +311,15 @@ public final class SyncClient<C> {
         }
     }
 
-    private void acknowledge(List<EventRun> events) {
-        VersionVectors.add(events, hubVersion);
-        VersionVectors.add(events, sentVersion);
-        VersionVectors.add(events, recent);
-    }
-
     /* Returns the number of new events. An exception of a listener must not end the exchange. */
-    private int merge(List<EventRun> events, ThrowableCollector listeners) throws ProtocolException {
+    int merge(List<EventRun> events, ThrowableCollector listeners) throws ProtocolException {
         int before = document.size();
         Merged<C> merged = document.read(events).merge();
-        acknowledge(events);
+        knowledge.acknowledge(events);
         int added = document.size() - before;
         if (added > 0) {
             listeners.execute(merged.changes(), changes::changed);
         }
         return added;
-    }
-
-    /** Handles the response to a pull. */
-    private interface Pulled {
-        /** @throws ProtocolException if the events cannot be merged */
-        void handle(JsonObject json, PullReply reply, ThrowableCollector listeners) throws ProtocolException;
-    }
-
-    /* Returns the position in the response to a pull, or -1 if it has none. */
-    private static int position(JsonObject reply) {
-        return reply.get("position") instanceof JsonNumber number ? (int) number.value() : -1;
-    }
-
-    /**
-     * Pulls until there are no more events, then pushes until the hub lacks none. Responses after a stop are ignored.
-     */
-    private final class Exchange {
-        private final Outcome<SyncReport> outcome;
-        private int pulled;
-        private int pushed;
-        private boolean comparing;
-        /* The acknowledged events when the hub last reported missing dependencies. */
-        private int stalledAt = -1;
-        /* The number of pushes without a response, and whether they are pipelined. */
-        private int pushes;
-        private boolean pipelining;
-        /* The number of calls of abandonPushes. */
-        private int round;
-
-        Exchange(Outcome<SyncReport> outcome) {
-            this.outcome = outcome;
-        }
-
-        private void done() {
-            current = null;
-            next();
-            outcome.succeeded(new SyncReport(pulled, pushed));
-        }
-
-        private void failed(Failure failure) {
-            current = null;
-            upToDate = false;
-            next();
-            outcome.failed(failure);
-        }
-
-        void pull() {
-            if (upToDate && position >= 0) {
-                pullRecent();
-            } else {
-                pullFully(connection, true, null);
-            }
-        }
-
-        /**
-         * Pulls with a version vector.
-         *
-         * @param since the connection at the first request
-         * @param from the events that need not be compared, or null for all that the document has
-         */
-        private void pullFully(int since, boolean first, @Nullable Map<String, Integer> from) {
-            Map<String, Integer> known = from == null ? document.versionVector() : from;
-            JsonObject request = SyncJson.pull(document.kind(), known, pullSize);
-            recent.clear();
-            comparing = from != null;
-            service = first ? null : service;
-            request(first ? request.with("compare", JsonValue.of(true)) : request, (json, reply, listeners) -> {
-                Map<String, Integer> again = first ? digest.compareFrom(known, json, reply, compared) : null;
-                if (again != null) {
-                    pullFully(since, false, again);
-                } else if (!receive(reply, listeners)) {
-                    return;
-                } else if (!reply.more()) {
-                    PrefixVector versions = new PrefixVector(reply.state().versions(), 0);
-                    // Events may have arrived over the WebSocket after the hub had responded.
-                    recent.forEach((agent, count) -> versions.merge(agent, count, Math::max));
-                    hubVersion = versions;
-                    sentVersion = new PrefixVector(versions, 0);
-                    upToDate = since == connection;
-                    compared = true;
-                    caughtUp(json, reply.state().versions());
-                } else if (reply.events().isEmpty() || from == null && known.equals(document.versionVector())) {
-                    failed(NO_PROGRESS);
-                } else {
-                    pullFully(since, false, from == null ? null : VersionVectors.with(from, reply.events()));
-                }
-            });
-        }
-
-        private void pullRecent() {
-            Map<String, Integer> known = new HashMap<>(recent);
-            request(SyncJson.pull(document.kind(), known, pullSize).with("position", JsonValue.of(position))
-                    .with("digest", JsonValue.of(digest.of(hubVersion))), (json, reply, listeners) -> {
-                        if (position(json) < 0) {
-                            pullFully(connection, true, null);
-                        } else if (!receive(reply, listeners)) {
-                            return;
-                        } else if (!reply.more()) {
-                            caughtUp(json, VersionVectors.with(known, reply.events()));
-                        } else if (reply.events().isEmpty()) {
-                            failed(NO_PROGRESS);
-                        } else {
-                            pull();
-                        }
-                    });
-        }
-
-        /* Merges pulled events. Returns false if a listener has stopped the exchange. */
-        private boolean receive(PullReply reply, ThrowableCollector listeners) throws ProtocolException {
-            pulled += merge(reply.events(), listeners);
-            return current == this;
-        }
-
-        /** @param covered events that the hub had when it responded */
-        private void caughtUp(JsonObject reply, Map<String, Integer> covered) {
-            position = position(reply);
-            recent.entrySet().removeIf(entry -> entry.getValue() <= covered.getOrDefault(entry.getKey(), 0));
-            // A map that was large once stays slow to iterate.
-            recent = new HashMap<>(recent);
-            progress.run();
-            push();
-        }
-
-        private void request(JsonObject request, Pulled then) {
-            hub.pull(request, new Outcome<>() {
-                @Override
-                public void succeeded(JsonObject json) {
-                    whenMerging(() -> {
-                        if (current == Exchange.this) {
-                            pulled(json, then);
-                        }
-                    });
-                }
-
-                @Override
-                public void failed(Failure failure) {
-                    if (current == Exchange.this) {
-                        // The response may have been too large for the connection or this client.
-                        pullSize = Math.max(1, pullSize / 2);
-                        Exchange.this.failed(failure);
-                    }
-                }
-            });
-        }
-
-        private void pulled(JsonObject json, Pulled then) {
-            pullSize = (int) Math.min(limits.maxPull(), 2.0 * pullSize);
-            PullReply reply;
-            try {
-                reply = SyncJson.readPullReply(document.kind(), json);
-            } catch (ProtocolException e) {
-                failed(Failure.temporary(200, "the response to a pull is invalid: " + e.getMessage()));
-                return;
-            }
-            String id = json.get("service") instanceof JsonString text ? text.value() : "";
-            Failure refusal = id.equals(service) ? null : serviceCheck.apply(id);
-            if (current != this) {
-                return;
-            }
-            if (refusal != null) {
-                failed(refusal);
-                return;
-            }
-            service = id;
-            ThrowableCollector listeners = new ThrowableCollector();
-            try {
-                then.handle(json, reply, listeners);
-            } catch (ProtocolException e) {
-                // Different histories stay different, so there is no point in trying again.
-                rejected = !comparing;
-                failed(Failure.permanent(409, "events from the service cannot be applied: " + e.getMessage()));
-            }
-            listeners.rethrow();
-        }
-
-        void push() {
-            if (current != this) {
-                return;
-            }
-            List<EventRun> events = upToDate ? batches.next(sentVersion) : List.of();
-            boolean ready = !events.isEmpty() && writable.getAsBoolean();
-            boolean overlaps = ready && pipelined.test(events);
-            if (pushes > 0 && !(pipelining && overlaps)) {
-                // The next response calls this method again.
-                return;
-            }
-            if (ready) {
-                pipelining = overlaps;
-                send(events);
-            } else if (!upToDate) {
-                pull();
-            } else if (events.isEmpty()) {
-                done();
-            } else {
-                failed(READ_ONLY);
-            }
-        }
-
-        private void send(List<EventRun> events) {
-            int sentIn = round;
-            pushes++;
-            VersionVectors.add(events, sentVersion);
-            hub.push(document.kind(), document.agent(), events, new Outcome<>() {
-                @Override
-                public void succeeded(PushReply reply) {
-                    if (current == Exchange.this && sentIn == round) {
-                        pushes--;
-                        pushed(events, reply);
-                    }
-                }
-
-                @Override
-                public void failed(Failure failure) {
-                    if (current == Exchange.this && sentIn == round) {
-                        abandonPushes();
-                        notPushed(events, failure);
-                    }
-                }
-            });
-            if (pipelining) {
-                progress.run();
-            }
-        }
-
-        /* Ignores the responses to all pushes so far. Their events are sent again unless a pull shows that they arrived. */
-        private void abandonPushes() {
-            round++;
-            pushes = 0;
-            sentVersion = new PrefixVector(hubVersion, hubVersion.prefix());
-        }
-
-        private void pushed(List<EventRun> sent, PushReply reply) {
-            batches.succeeded();
-            if (!reply.refused().isEmpty()) {
-                acknowledge(sent);
-                rejected = true;
-                failed(Failure.permanent(409, "the hub refused " + reply.refused().get(0)));
-                return;
-            }
-            pushed += VersionVectors.countMissing(sent, hubVersion);
-            if (reply.waiting() == 0) {
-                acknowledge(sent);
-                progress.run();
-                push();
-            } else if (stalledAt == acknowledgedEvents()) {
-                failed(Failure.temporary(503, "the service does not store the events"));
-            } else {
-                // The pending runs may be these or those of another replica. A pull shows what the hub has stored.
-                stalledAt = acknowledgedEvents();
-                abandonPushes();
-                pull();
-            }
-        }
-
-        private void notPushed(List<EventRun> sent, Failure failure) {
-            if (failure.code() == TOO_LARGE && VersionVectors.count(sent) > 1) {
-                batches.tooLarge(sent);
-                push();
-                return;
-            }
-            batches.failed();
-            rejected = !failure.retryable() && failure.code() != SyncSession.DELETED || failure.code() == TOO_LARGE;
-            failed(failure);
-        }
     }
 }
