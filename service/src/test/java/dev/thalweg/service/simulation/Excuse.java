@@ -17,7 +17,11 @@ enum Excuse {
     /** A word whose block is removed is in the block that this had divided. */
     OUTER_BLOCK(null),
     /** A row or column is back without cells, because its author has undone its insertion while it was removed. */
-    EMPTY_LINE(null);
+    EMPTY_LINE(null),
+    /** The undo of a restore has changed an item in a card that the restore had brought back or edited. */
+    RESTORED_CARD(null),
+    /** An undo has put a card back into a column that was removed. */
+    REMOVED_PLACE(null);
 
     private static final String REFUSED = System.getProperty("thalweg.simulation.refuse", "");
 
