@@ -188,6 +188,7 @@ class StoredProductionTest {
                     online ? service.address() : entry.string("address"), online);
             case "lease" -> StoredLease.read(service.address(), entry);
             case "lease on a device" -> StoredLease.send(store(release, entry), service.address(), entry);
+            case "handover" -> StoredHandover.read(service.address(), entry);
             case "removed string" -> StoredLease.editRemoved(service.address(), entry);
             case "migration" -> StoredLease.migrate(service.address(), entry);
             default -> ServiceDocuments.read(service.address(), entry);

@@ -191,6 +191,29 @@ class ReleasedDataIT {
         }
     }
 
+    @Tag("interop")
+    @Test
+    void theFormHasTheLastEditsAndTheTypedValueOfAPageThatWasLeft(@TempDir Path directory) throws Exception {
+        Path release = DATA.resolveSibling("ae5d505f");
+        try (StaticServer host = StaticServer.of(ROOT);
+                ServiceProcess server = ServiceProcess.start(copy(release.resolve("folder"), directory))) {
+            Page bob = visit(host.address("/package.json"), release.resolve("browser/delivery.json"));
+            Page ada = browser.visit(host.address("/package.json"), new Browser.NewContextOptions());
+            String show = "async (given) => void await (await import('/e2e/released/delivery.mjs')).showDelivery(...given)";
+            bob.evaluate(show, List.of(server.address(""), "bob", "device"));
+            ada.evaluate(show, List.of(server.address(""), "ada"));
+
+            // Both had created the address. Bob had also undone and redone that.
+            for (Page page : List.of(bob, ada)) {
+                assertThat(page.locator("[name=note]")).hasValue("Ring twice");
+                assertThat(page.locator("[name='address.street']")).hasValue("Quay 4");
+                assertThat(page.locator("[name='address.town']")).hasValue("Ulm");
+            }
+            assertThat(bob.locator("[name=mail]")).hasValue("bob at home");
+            assertThat(ada.locator("[name=mail]")).hasValue("");
+        }
+    }
+
     private static Path copy(Path from, Path directory) throws IOException {
         Path folder = directory.resolve("service");
         try (Stream<Path> files = Files.walk(from)) {
