@@ -1,7 +1,8 @@
 // Prints what in a module's declarations breaks programs that were written for released ones, a line for each member.
 // usage: node declarations.mjs PROJECT
 // PROJECT has typescript and the packages that are imported. Each line of the input is a JSON array of RELEASED.d.ts,
-// CURRENT.d.ts and REQUESTS. For a file of messages, the pattern REQUESTS matches the names of those that programs send.
+// CURRENT.d.ts, REQUESTS and BOTH_WAYS. For a file of messages, the pattern REQUESTS matches the names of those that programs
+// send. If BOTH_WAYS is true, programs both build and read every type.
 // Each answer ends with the line "N checks".
 //
 // The released text of each declaration is compiled beside the current module, whose types it refers to by name. So a class
@@ -16,8 +17,10 @@ const [project] = process.argv.slice(2);
 const ts = createRequire(pathToFileURL(`${resolve(project)}/`))("typescript");
 const RECEIVED = 1;
 const PROVIDED = -1;
+/** The code of the error for using a name as a value that a module exports only as a type. */
+const ONLY_A_TYPE = 1362;
 
-function compare(released, current, requests) {
+function compare(released, current, requests, bothWays) {
     // Only the subpaths, which have folders of their own, need the types of browsers.
     const lib = ["lib.es2022.d.ts", ...(isInFolder(ts, released) ? ["lib.dom.d.ts", "lib.esnext.disposable.d.ts"] : [])];
     const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, lib,
@@ -69,6 +72,9 @@ function compare(released, current, requests) {
         names.filter((name) => new RegExp(`^(${requests})$`).test(name)).forEach((name) => start(name, PROVIDED));
         names.filter((name) => uses.get(name).size === 0).forEach((name) => start(name, RECEIVED));
     }
+    // Tests and wrappers also build the values that the module returns, and read the options that it takes.
+    const isRead = (name) => bothWays || !uses.get(name).has(PROVIDED) || uses.get(name).has(RECEIVED);
+    const isBuilt = (name) => bothWays || uses.get(name).has(PROVIDED);
 
     const lines = [];
     const labels = [];
@@ -138,16 +144,16 @@ function compare(released, current, requests) {
             check(name, around(`{ ${value}; }`));
         } else if (ts.isTypeAliasDeclaration(node)) {
             const text = comment(node.type);
-            if (!uses.get(name).has(PROVIDED) || uses.get(name).has(RECEIVED)) {
+            if (isRead(name)) {
                 assign(name, text, value, around);
             }
-            if (uses.get(name).has(PROVIDED)) {
+            if (isBuilt(name)) {
                 assign(name, `${name}${args}`, `null! as (${text})`, around);
             }
         } else {
             const bases = (node.heritageClauses ?? []).flatMap((clause) => clause.types.map((type) => type.getText()));
             const isClass = ts.isClassDeclaration(node);
-            if (isClass || !uses.get(name).has(PROVIDED) || uses.get(name).has(RECEIVED)) {
+            if (isClass || isRead(name)) {
                 bases.forEach((base) => assign(`${name} extends ${base}`, base, value, around));
                 members(name, own.filter((member) => !has(member, ts.SyntaxKind.StaticKeyword)), value, around,
                     node.typeParameters);
@@ -159,8 +165,8 @@ function compare(released, current, requests) {
                     maker.parameters.map((parameter) => parameter.getText()).join(", ")}): ${name}${args};`);
                 assign(`new ${name}`, `{ readonly prototype: object; ${signatures.join(" ")} }`, name);
                 makers.forEach((maker) => calls(`new ${name}`, maker, `new ${name}${args}`, node.typeParameters ?? []));
-            } else if (uses.get(name).has(PROVIDED) && !own.some(isBrand)) {
-                const body = `{ ${own.map(comment).join(" ")} }`;
+            } else if (isBuilt(name) && !own.some(isBrand)) {
+                const body = `{ ${own.map(comment).join(" ").replaceAll("): this;", `): ${name}${args};`)} }`;
                 assign(name, `${name}${args}`, `null! as (${[body, ...bases].join(" & ")})`, around);
             }
         }
@@ -190,7 +196,12 @@ function compare(released, current, requests) {
         : getSourceFile(file, ...rest));
     const compiled = ts.createProgram([program], options, host);
     const found = new Set();
-    for (const { file, start, messageText } of ts.getPreEmitDiagnostics(compiled)) {
+    // thalweg/app exports all types of thalweg/full, and lists those that are also values.
+    const values = /^export type \*.*\nexport \{([^}]*)/m.exec(ts.sys.readFile(released))?.[1].match(/\w+/g);
+    for (const { file, start, length, code, messageText } of ts.getPreEmitDiagnostics(compiled)) {
+        if (code === ONLY_A_TYPE && values && !values.includes(text.slice(start, start + length))) {
+            continue;
+        }
         const line = file?.fileName === program ? file.getLineAndCharacterOfPosition(start).line : -1;
         const label = line < 0 ? file?.fileName : exported[line] ?? labels[line - exported.length];
         found.add(`${label}: ${ts.flattenDiagnosticMessageText(messageText, " ").replace(/\s+/g, " ")}`);

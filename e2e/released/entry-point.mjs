@@ -67,7 +67,8 @@ export function joined(ts, options, project, entry) {
         if (other) {
             imports.add(`import { ${symbol.name} as ${found.name} } from "${specifierOf(other)}";`);
         } else if (symbol?.declarations?.some(ts.isSourceFile)) {
-            imports.add(`import * as ${found.name} from "${specifierOf(symbol.declarations[0].fileName)}";`);
+            const [file] = symbol.declarations;
+            imports.add(`import * as ${found.name} from "${isOwn(file) ? specifierOf(file.fileName) : importing.moduleSpecifier.text}";`);
         } else if (importing && !importing.moduleSpecifier.text.startsWith(".")) {
             const [specifier] = found.declarations;
             const clause = ts.isImportSpecifier(specifier) ? `{ ${(specifier.propertyName ?? specifier.name).text} as ${found.name} }` : found.name;

@@ -41,6 +41,11 @@ class DeclarationsTest {
     /** The types of the schema that programs send. */
     private static final String REQUESTS = ".*ClientMessage|.*Request|New.*|.*Change|.*Login|SummaryUpload|Registration"
             + "|UsedInvitation";
+    /**
+     * The releases whose results are only checked for reading, and whose options only for building. Later releases
+     * contradict them in the other direction, and are checked in both.
+     */
+    private static final List<String> ONE_WAY = List.of("5aa6ca1", "d129ae21", "a47e5cbc", "58de32c2", "ff267fd4");
 
     /** The declarations of this build's npm package. */
     @TempDir
@@ -141,6 +146,13 @@ class DeclarationsTest {
                 .allMatch(line -> line.startsWith(member + ": "));
     }
 
+    @ParameterizedTest
+    @CsvSource({"comments/index.d.ts, CommentsOptions.text", "suggestions/index.d.ts, Suggestion"})
+    void namesOptionsThatCannotBeReadAndResultsThatCannotBeBuilt(String entryPoint, String member) throws Exception {
+        assertThat(breaking("ff267fd4/" + entryPoint, RELEASED.resolve("ae5d505f/" + entryPoint), true)).singleElement()
+                .asString().startsWith(member + ": ");
+    }
+
     /** The members that are reported after texts have been replaced in released declarations. */
     private static List<String> brokenBy(String[][] changes, String released, Path directory) throws Exception {
         String declarations = Files.readString(RELEASED.resolve(released));
@@ -152,10 +164,18 @@ class DeclarationsTest {
         return breaking(released, changed).stream().map(line -> line.replaceFirst(": .*", "")).toList();
     }
 
-    private static synchronized List<String> breaking(String released, Path current) throws IOException {
+    private static List<String> breaking(String released, Path current) throws IOException {
+        return breaking(released, current,
+                !released.endsWith(SCHEMA) && ONE_WAY.stream().noneMatch(released::startsWith));
+    }
+
+    /** @param bothWays whether programs both build and read every type */
+    private static synchronized List<String> breaking(String released, Path current, boolean bothWays)
+            throws IOException {
         Process node = Objects.requireNonNull(comparison);
-        JsonArray request = JsonArray.ofStrings(List.of(RELEASED.resolve(released).toString(), current.toString(),
-                released.endsWith(SCHEMA) ? REQUESTS : ""));
+        JsonArray request = JsonArray.of(JsonValue.of(RELEASED.resolve(released).toString()),
+                JsonValue.of(current.toString()), JsonValue.of(released.endsWith(SCHEMA) ? REQUESTS : ""),
+                JsonValue.of(bothWays));
         node.outputWriter(StandardCharsets.UTF_8).append(request.toString()).append('\n').flush();
         List<String> lines = new ArrayList<>();
         while (true) {
