@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Gives the attached images of one text other addresses, and turns these back into paths. For one export or import. */
 final class AttachedImages {
@@ -48,6 +49,12 @@ final class AttachedImages {
             paths.putIfAbsent(address, path);
         }
         return replace(contents, addresses);
+    }
+
+    /** Returns a schema that allows the {@code cid:} addresses of {@link #withAddresses}, but none that users enter. */
+    Schema allowedIn(Schema schema) {
+        return new Schema(schema.schemes(), schema.open(), paths.keySet().stream()
+                .filter(address -> address.regionMatches(true, 0, "cid:", 0, 4)).collect(Collectors.toSet()));
     }
 
     List<TextEdit> withPaths(List<TextEdit> edits) {

@@ -39,7 +39,7 @@ public final class RichTextFormat {
      * Something in the input that the text does not have, or has only in part.
      *
      * @param kind    {@code image}, {@code link}, {@code comment}, {@code footnote}, {@code front matter},
-     *                {@code element} or {@code attribute}. Later versions may add kinds.
+     *                {@code deletion}, {@code element} or {@code attribute}. Later versions may add kinds.
      * @param content the URL, the text or the markup. It comes from the input, so escape it before you show it.
      */
     public record Omission(String kind, String content) {}
@@ -89,7 +89,8 @@ public final class RichTextFormat {
      * Returns this format with addresses of your choice for the images that are attachments. When it sets a text, the
      * address of an image that the text has stands for that attachment again.
      *
-     * @param urls returns a URL for a path of {@link RichTexts#attachments}. An unsafe one is left out like any other
+     * @param urls returns a URL for a path of {@link RichTexts#attachments}. It may begin with {@code cid:}, for a part
+     *             of a mail. An unsafe one is left out like any other
      */
     public RichTextFormat withAttachmentUrls(UnaryOperator<String> urls) {
         return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"));
@@ -108,7 +109,9 @@ public final class RichTextFormat {
 
     /** Returns a text in this format. */
     public String export(CollaborativeText text) {
-        return format.write(BlockReader.read(schema, new AttachedImages(addresses).withAddresses(text.contents())));
+        AttachedImages images = new AttachedImages(addresses);
+        List<TextEdit> contents = images.withAddresses(text.contents());
+        return format.write(BlockReader.read(images.allowedIn(schema), contents));
     }
 
     /**
@@ -142,10 +145,12 @@ public final class RichTextFormat {
         ShownText base = new ShownText(text.contents(), Editing.DIRECT);
         AttachedImages images = new AttachedImages(addresses);
         List<TextEdit> contents = images.withAddresses(base.contents());
-        List<Block> stored = BlockReader.read(schema, contents);
-        Version after = read(revised, stored);
+        Schema allowed = images.allowedIn(schema);
+        List<Block> stored = BlockReader.read(allowed, contents);
+        Version after = read(revised, allowed, stored);
         // The format omits the same things from both versions, so they are no differences and stay stored.
-        Version before = original == null ? read(format.write(stored), InputLimits.NONE) : read(original, stored);
+        Version before = original == null ? read(format.write(stored), allowed, InputLimits.NONE)
+                : read(original, allowed, stored);
         List<TextEdit> edits = EditWriter.write(contents,
                 new Revision(format, before.blocks(), after.blocks(), stored).plan());
         if (!edits.isEmpty()) {
@@ -155,20 +160,20 @@ public final class RichTextFormat {
     }
 
     /* Users can make a text larger than the limits, and it must still be possible to revise it. */
-    private Version read(String source, List<Block> stored) {
+    private Version read(String source, Schema allowed, List<Block> stored) {
         try {
-            return read(source, limits);
+            return read(source, allowed, limits);
         } catch (IllegalArgumentException e) {
             InputLimits raised = limits.atLeastTwice(format.write(stored), stored);
             if (raised.equals(limits)) {
                 throw e;
             }
-            return read(source, raised);
+            return read(source, allowed, raised);
         }
     }
 
-    private Version read(String source, InputLimits bounds) {
-        Input input = new Input(schema, bounds);
+    private Version read(String source, Schema allowed, InputLimits bounds) {
+        Input input = new Input(allowed, bounds);
         return new Version(format.read(source, input), List.copyOf(input.omissions));
     }
 }

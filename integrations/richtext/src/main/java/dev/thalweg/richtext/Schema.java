@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemes the URL schemes that the application allows besides the standard ones
  * @param open    whether types and attributes that the standard schema lacks are shown, too
+ * @param sources addresses of images that are allowed whatever their scheme is
  */
-record Schema(Set<String> schemes, boolean open) {
+record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     static final Schema STANDARD = new Schema(Set.of(), false);
 
     static final String BLOCK = "$block";
@@ -90,6 +91,10 @@ record Schema(Set<String> schemes, boolean open) {
             entry("textStyle", List.of(size("color"), size("backgroundColor"), size("fontFamily"), size("fontSize"),
                     size("lineHeight"))),
             entry("highlight", List.of(size("color"))));
+
+    Schema(Set<String> schemes, boolean open) {
+        this(schemes, open, Set.of());
+    }
 
     private static List<Attribute> withLayout(Attribute... own) {
         return Stream.concat(Stream.of(own), Stream.of(size("textAlign"), oneOf("dir", "ltr", "rtl", "auto"),
@@ -158,8 +163,8 @@ record Schema(Set<String> schemes, boolean open) {
             return value instanceof JsonString url && hasScheme(url.value(), "http", "https", "mailto", "tel", "sms",
                     "callto", "cid", "xmpp", "ftp", "ftps");
         } else if (name.equals("src") || name.equals("poster")) {
-            return value instanceof JsonString url
-                    && (hasScheme(url.value(), "http", "https") || RASTER_IMAGE.matcher(url.value()).lookingAt());
+            return value instanceof JsonString url && (hasScheme(url.value(), "http", "https")
+                    || RASTER_IMAGE.matcher(url.value()).lookingAt() || sources.contains(url.value()));
         }
         return !STYLES.contains(name) || value instanceof JsonNumber
                 || value instanceof JsonString style && !UNSAFE_STYLE.matcher(style.value()).find();

@@ -37,6 +37,18 @@ class AttachedImagesTest {
     }
 
     @Test
+    void onlyTheApplicationCanReferToPartsOfAMail() {
+        MARKDOWN.withUrlSchemes("cid").set(text, PLAN + "\n![](cid:other)\n");
+        for (RichTextFormat format : List.of(HTML, MARKDOWN, JSON)) {
+            RichTextFormat mail = format.withAttachmentUrls(path -> path.replace("/_blobs/", "cid:"));
+            assertThat(mail.export(text)).contains("cid:a", "cid:b").doesNotContain("cid:other");
+        }
+        assertThat(HTML.withAttachmentUrls(path -> path.replace("/_blobs/", "cid:")).set(text, "<img src=cid:b>"))
+                .isEmpty();
+        assertThat(RichTexts.attachments(text)).containsExactly("/_blobs/b");
+    }
+
+    @Test
     void exportsContainOnlyImages() {
         assertThat(MARKDOWN.withAttachmentBytes(
                 Map.of("/_blobs/a", "GIF89a".getBytes(UTF_8), "/_blobs/b", "<svg/>".getBytes(UTF_8))).export(text))
