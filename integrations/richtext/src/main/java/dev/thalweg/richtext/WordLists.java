@@ -24,6 +24,7 @@ final class WordLists {
     private WordLists() {}
 
     static void convert(Document document, Styles styles) {
+        FilteredLists.restoreLevels(document);
         List<Open> open = new ArrayList<>();
         List<Element> added = new ArrayList<>();
         for (Element paragraph : document.select("p[style*=mso-list]")) {

@@ -37,6 +37,34 @@ class ImportTest {
     }
 
     @Test
+    void trackedChangesAreAcceptedAndAPlainDelIsAStrikethrough() {
+        assertThat(set(HTML, """
+                <style>span.msoIns {text-decoration:underline; color:teal}</style>
+                <p>In <span class=msoDel><del cite="mailto:Ada">30</del></span><span class=msoIns><ins
+                cite="mailto:Ada">14</ins></span> <del>long</del> days<p><del datetime=2026-01-01>Or never</del>"""))
+                .containsExactly("deletion: 30", "deletion: Or never");
+        assertThat(HTML.export(text)).isEqualTo("<p>In 14 <s>long</s> days</p>\n");
+    }
+
+    @Test
+    void listsOfWordsFilteredPages() {
+        assertThat(kept(HTML, """
+                <h1>2%1$sGear</h1><p class=MsoListParagraphCxSpFirst>3.%1$sStove
+                <p class=MsoListParagraphCxSpMiddle style='margin-left:1.0in'><span>o%1$s</span>Gas
+                <p class=MsoListParagraphCxSpLast>4.%1$sPot<p class=MsoNormal>4.1%1$sLid"""
+                .formatted("<span style='font:7.0pt \"Times New Roman\"'>&nbsp;&nbsp; </span>"), MARKDOWN))
+                .isEqualTo("# 2 Gear\n\n3. Stove\n   - Gas\n4. Pot\n\n4.1 Lid\n");
+    }
+
+    @Test
+    void linksLeaveTheRedirectOfGoogleDocs() {
+        String link = "<a href='https://www.google.com/url?q=%s&amp;sa=D'>map</a>";
+        assertThat(kept(HTML, link.formatted("https://example.org/a+b?c%3D1%2520"), MARKDOWN))
+                .isEqualTo("[map](https://example.org/a+b?c=1%20)\n");
+        assertThat(set(HTML, link.formatted("javascript%3Ago(%)"))).containsExactly("link: javascript:go(%)");
+    }
+
+    @Test
     void taskLists() {
         String tasks = "- [x] milk\n  - [ ]\n- [ ] *eggs*\n\n+ \\[x\\] no task\n";
         assertThat(kept(MARKDOWN, tasks, MARKDOWN)).isEqualTo(tasks);
