@@ -2,6 +2,8 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,6 +1,9 @@
 package dev.thalweg.richtext;
 
-import dev.thalweg.richtext.Diff.Gap;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Diff.Gap;
+import dev.thalweg.richtext.internal.Run;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

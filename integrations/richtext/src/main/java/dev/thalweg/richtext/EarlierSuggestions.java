@@ -5,6 +5,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.richtext.ShownText.Action;
 import dev.thalweg.richtext.ShownText.Step;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;

@@ -1,5 +1,7 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.InputLimits;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,6 +2,8 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.InputLimits;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

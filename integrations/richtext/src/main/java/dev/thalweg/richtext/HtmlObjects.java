@@ -2,6 +2,9 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;

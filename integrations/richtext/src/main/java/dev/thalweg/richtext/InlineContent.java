@@ -1,6 +1,9 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

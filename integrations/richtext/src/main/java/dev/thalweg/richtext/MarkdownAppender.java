@@ -1,6 +1,8 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.text.CollaborativeText;
 import java.util.List;
 

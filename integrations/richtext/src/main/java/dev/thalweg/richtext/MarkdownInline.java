@@ -1,6 +1,10 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,7 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,14 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.richtext.Container.Kind;
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Container.Kind;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.PlannedBlock;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
 import java.util.HashSet;

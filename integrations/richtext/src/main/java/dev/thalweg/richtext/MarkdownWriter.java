@@ -1,7 +1,12 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Container.Kind;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

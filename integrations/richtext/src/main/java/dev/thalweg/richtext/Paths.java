@@ -1,8 +1,10 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.richtext.Container.Kind;
 import dev.thalweg.richtext.ContainerMatch.Column;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

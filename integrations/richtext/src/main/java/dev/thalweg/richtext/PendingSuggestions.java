@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.TrackedText.Stamp;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.time.Instant;

@@ -4,6 +4,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.TrackedText.Kind;
 import dev.thalweg.richtext.TrackedText.Trace;
 import dev.thalweg.richtext.TrackedText.Unit;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

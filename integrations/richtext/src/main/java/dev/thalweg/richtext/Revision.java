@@ -1,6 +1,11 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.richtext.BlockMatch.Link;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.MergedCells;
+import dev.thalweg.richtext.internal.PlannedBlock;
+import dev.thalweg.richtext.internal.Run;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

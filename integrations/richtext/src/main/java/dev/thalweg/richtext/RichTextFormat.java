@@ -1,5 +1,9 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.HashMap;

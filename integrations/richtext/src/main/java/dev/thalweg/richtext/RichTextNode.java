@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 

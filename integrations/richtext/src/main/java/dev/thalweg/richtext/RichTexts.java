@@ -1,6 +1,9 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import java.util.List;
 import java.util.TreeMap;

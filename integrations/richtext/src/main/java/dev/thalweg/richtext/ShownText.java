@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;

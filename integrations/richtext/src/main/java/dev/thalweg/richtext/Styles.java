@@ -1,5 +1,6 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.richtext.internal.InputLimits;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -5,6 +5,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.richtext.ShownText.Step;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;

@@ -3,6 +3,8 @@ package dev.thalweg.richtext;
 import dev.thalweg.richtext.TrackedText.Kind;
 import dev.thalweg.richtext.TrackedText.Piece;
 import dev.thalweg.richtext.TrackedText.Trace;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Run;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,8 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Parts;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,12 @@ package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.Words.Unit;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.PlannedBlock;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

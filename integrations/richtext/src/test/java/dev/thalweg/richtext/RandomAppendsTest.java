@@ -2,6 +2,8 @@ package dev.thalweg.richtext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;

@@ -2,6 +2,12 @@ package dev.thalweg.richtext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.List;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;

@@ -12,6 +12,8 @@ import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
 import java.util.List;

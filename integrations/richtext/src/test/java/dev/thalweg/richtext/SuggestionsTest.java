@@ -7,6 +7,8 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.CollaborativeText.Affinity;
 import dev.thalweg.text.TextEdit;

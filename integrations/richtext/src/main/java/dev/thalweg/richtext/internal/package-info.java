@@ -1,4 +1,7 @@
-/** What services use of this module. Not API. Start with {@link dev.thalweg.richtext.internal.ChangesWriter}. */
+/**
+ * The blocks of a stored text, which all formats share, and what services use of this module. Not API. Start with
+ * {@link dev.thalweg.richtext.internal.BlockReader}.
+ */
 @NullMarked
 package dev.thalweg.richtext.internal;
 

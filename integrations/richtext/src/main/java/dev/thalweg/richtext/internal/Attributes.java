@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
@@ -12,33 +12,33 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on objects of attributes, in which a value of the wrong type counts as absent. */
-final class Attributes {
-    static final JsonValue TRUE = JsonValue.of(true);
+public final class Attributes {
+    public static final JsonValue TRUE = JsonValue.of(true);
 
     private Attributes() {}
 
-    static @Nullable String string(JsonObject object, String name) {
+    public static @Nullable String string(JsonObject object, String name) {
         return object.get(name) instanceof JsonString string ? string.value() : null;
     }
 
-    static String string(JsonObject object, String name, String absent) {
+    public static String string(JsonObject object, String name, String absent) {
         return object.get(name) instanceof JsonString string ? string.value() : absent;
     }
 
-    static int integer(JsonObject object, String name, int absent) {
+    public static int integer(JsonObject object, String name, int absent) {
         return object.get(name) instanceof JsonNumber number ? (int) number.value() : absent;
     }
 
-    static JsonObject object(JsonObject object, String name) {
+    public static JsonObject object(JsonObject object, String name) {
         return object.get(name) instanceof JsonObject value ? value : JsonObject.EMPTY;
     }
 
-    static List<String> names(JsonObject object) {
+    public static List<String> names(JsonObject object) {
         return IntStream.range(0, object.size()).mapToObj(object::name).toList();
     }
 
     /** Returns a builder that has the members of an object. */
-    static JsonObject.Builder builder(JsonObject object) {
+    public static JsonObject.Builder builder(JsonObject object) {
         JsonObject.Builder builder = JsonObject.builder();
         for (int i = 0; i < object.size(); i++) {
             builder.put(object.name(i), object.value(i));
@@ -46,7 +46,7 @@ final class Attributes {
         return builder;
     }
 
-    static JsonObject filter(JsonObject object, Predicate<String> names) {
+    public static JsonObject filter(JsonObject object, Predicate<String> names) {
         JsonObject.Builder kept = JsonObject.builder();
         for (int i = 0; i < object.size(); i++) {
             if (names.test(object.name(i))) {
@@ -56,12 +56,12 @@ final class Attributes {
         return kept.build();
     }
 
-    static JsonObject without(JsonObject object, String name) {
+    public static JsonObject without(JsonObject object, String name) {
         return object.has(name) ? filter(object, other -> !other.equals(name)) : object;
     }
 
     /** Returns the members that differ, with null for those that were removed. */
-    static JsonObject difference(JsonObject before, JsonObject after) {
+    public static JsonObject difference(JsonObject before, JsonObject after) {
         if (before.equals(after)) {
             return JsonObject.EMPTY;
         }
@@ -75,7 +75,7 @@ final class Attributes {
     }
 
     /** Returns an object with some members set, or removed if their new value is null. */
-    static JsonObject changed(JsonObject object, JsonObject changes) {
+    public static JsonObject changed(JsonObject object, JsonObject changes) {
         JsonObject result = object;
         for (int i = 0; i < changes.size(); i++) {
             result = changes.value(i) instanceof JsonNull ? without(result, changes.name(i))
@@ -85,7 +85,7 @@ final class Attributes {
     }
 
     /** Applies the differences between two objects to a third, also inside nested objects. */
-    static JsonObject merge(JsonObject before, JsonObject after, JsonObject stored) {
+    public static JsonObject merge(JsonObject before, JsonObject after, JsonObject stored) {
         JsonObject changes = difference(before, after);
         JsonObject merged = stored;
         for (int i = 0; i < changes.size(); i++) {

@@ -1,12 +1,12 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Adds the paragraphs, cells and parts of details that the schema requires. */
-final class Repairs {
+public final class Repairs {
     private final Schema schema;
     private final InputLimits limits;
     private final boolean items;
@@ -23,7 +23,7 @@ final class Repairs {
      *
      * @param items whether list items must begin with a paragraph
      */
-    static List<Block> apply(Schema schema, List<Block> blocks, InputLimits limits, boolean items) {
+    public static List<Block> apply(Schema schema, List<Block> blocks, InputLimits limits, boolean items) {
         Repairs repairs = new Repairs(schema, limits, items);
         repairs.repair(blocks, 0);
         return blocks.isEmpty() ? List.of(new Block(schema, Block.PARAGRAPH, List.of())) : repairs.repaired;

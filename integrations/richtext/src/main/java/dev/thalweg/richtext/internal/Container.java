@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -8,14 +8,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** One list, item, quote, table, row, cell or other container. All blocks in it refer to the same instance. */
-final class Container {
+public final class Container {
     /** Types that can replace each other. */
-    enum Kind {
+    public enum Kind {
         QUOTE, LIST, ITEM, TABLE, ROW, CELL, DETAILS, CONTENT,
         /** An application's own type, or a standard one in another structure. */
         OTHER;
 
-        static @Nullable Kind of(String type) {
+        public static @Nullable Kind of(String type) {
             return switch (type) {
                 case "blockquote" -> QUOTE;
                 case "bulletList", "orderedList", "taskList" -> LIST;
@@ -30,106 +30,104 @@ final class Container {
         }
     }
 
-    static final int NO_COLUMN = -1;
+    public static final int NO_COLUMN = -1;
 
-    final Schema schema;
-    final Kind kind;
+    public final Schema schema;
+    public final Kind kind;
     /** The entry of {@code $in}, without {@code first}. */
-    JsonObject entry;
+    public JsonObject entry;
     /** Whether a revision has changed the entry. */
-    boolean changed;
+    public boolean changed;
     /** The stored entry of a cell, if reading has repaired it. */
-    @Nullable
-    JsonObject unrepaired;
+    public @Nullable JsonObject unrepaired;
     /** The index of the first column of a cell. */
-    int column = NO_COLUMN;
+    public int column = NO_COLUMN;
 
-    Container(Schema schema, Kind kind, JsonObject entry) {
+    public Container(Schema schema, Kind kind, JsonObject entry) {
         this.schema = schema;
         this.kind = kind;
         this.entry = Attributes.without(entry, "first");
     }
 
     /** Returns a container of the standard schema. */
-    static Container of(String type, JsonObject values) {
+    public static Container of(String type, JsonObject values) {
         return of(Schema.STANDARD, Objects.requireNonNull(Kind.of(type)), type, values);
     }
 
-    static Container of(Schema schema, Kind kind, String type, JsonObject values) {
+    public static Container of(Schema schema, Kind kind, String type, JsonObject values) {
         Container container = new Container(schema, kind, JsonObject.of("type", JsonValue.of(type)));
         container.changeAttributes(JsonObject.EMPTY, schema.attributes(type, values, ""));
         return container;
     }
 
     /** Returns the type of the items of a list. */
-    static String itemOf(String list) {
+    public static String itemOf(String list) {
         return list.equals("taskList") ? "taskItem" : "listItem";
     }
 
     /** Returns an id for a table, a row or a column. */
-    static String newId() {
+    public static String newId() {
         return Long.toString(ThreadLocalRandom.current().nextLong(1L << 46), Character.MAX_RADIX);
     }
 
     /** Applies the differences between two sets of attributes, and keeps other attributes. */
-    void changeAttributes(JsonObject before, JsonObject after) {
+    public void changeAttributes(JsonObject before, JsonObject after) {
         if (!before.equals(after)) {
             JsonObject merged = Attributes.merge(before, after, Attributes.object(entry, "attrs"));
             entry = merged.size() == 0 ? Attributes.without(entry, "attrs") : entry.with("attrs", merged);
         }
     }
 
-    String type() {
+    public String type() {
         return Attributes.string(entry, "type", "");
     }
 
-    JsonObject attributes() {
+    public JsonObject attributes() {
         return schema.attributes(type(), Attributes.object(entry, "attrs"), "");
     }
 
     /** Returns whether one can replace the other. A list stays the same when it gets items of an application's type. */
-    boolean isLike(Container other) {
+    public boolean isLike(Container other) {
         Kind standard = Kind.of(type());
         return kind == other.kind || (standard == Kind.LIST || standard == Kind.ITEM) && type().equals(other.type());
     }
 
-    void setType(String type) {
+    public void setType(String type) {
         if (!type.equals(type())) {
             entry = entry.with("type", JsonValue.of(type));
             changed = true;
         }
     }
 
-    void setId(@Nullable String id) {
+    public void setId(@Nullable String id) {
         entry = id == null ? entry : entry.with("id", JsonValue.of(id));
     }
 
-    @Nullable
-    String id() {
+    public @Nullable String id() {
         return Attributes.string(entry, "id");
     }
 
     /** Returns {@code colspan} or {@code rowspan}. */
-    int span(String name) {
+    public int span(String name) {
         return Attributes.integer(attributes(), name, 1);
     }
 
-    boolean spans() {
+    public boolean spans() {
         return span("colspan") > 1 || span("rowspan") > 1;
     }
 
-    static boolean first(JsonObject entry) {
+    public static boolean first(JsonObject entry) {
         return Attributes.TRUE.equals(entry.get("first"));
     }
 
     /** Returns whether an entry continues the container of an entry of the previous block. */
-    static boolean continues(JsonObject previous, JsonObject entry) {
+    public static boolean continues(JsonObject previous, JsonObject entry) {
         return !first(entry) && Objects.equals(previous.get("type"), entry.get("type"))
                 && Objects.equals(Attributes.string(previous, "id"), Attributes.string(entry, "id"));
     }
 
     /** Returns how many containers two blocks have in common. */
-    static int shared(List<Container> one, List<Container> other) {
+    public static int shared(List<Container> one, List<Container> other) {
         int depth = 0;
         while (depth < one.size() && depth < other.size() && one.get(depth).equals(other.get(depth))) {
             depth++;

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
 import java.util.ArrayList;
@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A block as it is to be stored. */
-final class PlannedBlock {
+public final class PlannedBlock {
     /** The stored block whose start it keeps. */
-    final @Nullable Block source;
-    final JsonObject marker;
-    final List<Run> runs = new ArrayList<>();
-    List<Container> path;
-    int newlineAt = Run.NOT_STORED;
+    public final @Nullable Block source;
+    public final JsonObject marker;
+    public final List<Run> runs = new ArrayList<>();
+    public List<Container> path;
+    public int newlineAt = Run.NOT_STORED;
     /** Whether it must be stored completely, with its {@code \n}. */
-    boolean changed = true;
+    public boolean changed = true;
 
-    PlannedBlock(@Nullable Block source, JsonObject marker, List<Container> path) {
+    public PlannedBlock(@Nullable Block source, JsonObject marker, List<Container> path) {
         this.source = source;
         this.marker = marker;
         this.path = path;
     }
 
     /** Keeps the type and the content of a stored block. */
-    static PlannedBlock keep(Block block, List<Container> path) {
+    public static PlannedBlock keep(Block block, List<Container> path) {
         PlannedBlock planned = new PlannedBlock(block, block.marker, path);
         planned.runs.addAll(block.runs);
         planned.newlineAt = block.newlineAt;
@@ -32,22 +32,22 @@ final class PlannedBlock {
     }
 
     /** Inserts the type and the content of a block. */
-    static PlannedBlock copy(Block block, List<Container> path) {
+    public static PlannedBlock copy(Block block, List<Container> path) {
         PlannedBlock planned = new PlannedBlock(null,
                 Attributes.without(Attributes.without(block.marker, Schema.IN), MergedCells.MERGED), path);
         block.runs.forEach(run -> planned.runs.add(new Run(run.text(), run.attributes())));
         return planned;
     }
 
-    boolean isCode() {
+    public boolean isCode() {
         return "codeBlock".equals(Attributes.string(marker, Schema.BLOCK));
     }
 
-    boolean hidesEmbeds() {
+    public boolean hidesEmbeds() {
         return isCode() || Schema.SUMMARY.equals(Attributes.string(marker, Schema.BLOCK));
     }
 
-    int start() {
+    public int start() {
         return source == null ? Run.NOT_STORED : source.start();
     }
 }

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
 
@@ -7,32 +7,32 @@ import dev.thalweg.json.JsonObject;
  *
  * @param at the position in the stored text, or {@link #NOT_STORED}
  */
-record Run(String text, JsonObject attributes, int at) {
-    static final int NOT_STORED = -1;
+public record Run(String text, JsonObject attributes, int at) {
+    public static final int NOT_STORED = -1;
 
-    Run(String text, JsonObject attributes) {
+    public Run(String text, JsonObject attributes) {
         this(text, attributes, NOT_STORED);
     }
 
-    boolean isMarker() {
+    public boolean isMarker() {
         return text.equals(Schema.MARKER);
     }
 
-    boolean startsBlock() {
+    public boolean startsBlock() {
         return isMarker() && Attributes.string(attributes, Schema.BLOCK) != null;
     }
 
-    boolean isLineBreak() {
+    public boolean isLineBreak() {
         return text.equals(Schema.LINE_BREAK);
     }
 
     /** Returns the type of an embed, or the empty string. */
-    String embed() {
+    public String embed() {
         return isMarker() ? Attributes.string(attributes, Schema.EMBED, "") : "";
     }
 
     /** Returns the attributes of an embed. They are valid only in {@link Block#shownRuns}, like the marks. */
-    JsonObject embedAttributes() {
+    public JsonObject embedAttributes() {
         JsonObject.Builder values = JsonObject.builder();
         for (int i = 0; i < attributes.size(); i++) {
             if (attributes.name(i).startsWith("$.")) {
@@ -42,12 +42,12 @@ record Run(String text, JsonObject attributes, int at) {
         return values.build();
     }
 
-    JsonObject marks() {
+    public JsonObject marks() {
         return Attributes.filter(attributes, name -> !name.startsWith("$"));
     }
 
     /** Returns the text that stands for an embed. */
-    String label() {
+    public String label() {
         return Block.label(embed(), embedAttributes());
     }
 }

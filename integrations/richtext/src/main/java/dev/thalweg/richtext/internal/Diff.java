@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import com.github.difflib.algorithm.Change;
 import com.github.difflib.algorithm.DiffAlgorithmListener;
@@ -10,25 +10,25 @@ import java.util.List;
 import java.util.Set;
 
 /** Matches the elements of two sequences in their order. A matching has an index in the second for each of the first. */
-final class Diff {
-    static final int NONE = -1;
+public final class Diff {
+    public static final int NONE = -1;
     /* The time of Myers' algorithm grows with the square of this. */
     private static final int MAX_DIFFERENCES = 2_000;
 
     /** Elements without a match in both sequences, between two matches. Neither range is empty. */
-    record Gap(int from, int to, int otherFrom, int otherTo) {}
+    public record Gap(int from, int to, int otherFrom, int otherTo) {}
 
     private static final class TooDifferent extends RuntimeException {}
 
     private Diff() {}
 
-    static int[] unmatched(int size) {
+    public static int[] unmatched(int size) {
         int[] matching = new int[size];
         Arrays.fill(matching, NONE);
         return matching;
     }
 
-    static int[] invert(int[] matching, int otherSize) {
+    public static int[] invert(int[] matching, int otherSize) {
         int[] inverse = unmatched(otherSize);
         for (int i = 0; i < matching.length; i++) {
             if (matching[i] != NONE) {
@@ -38,7 +38,7 @@ final class Diff {
         return inverse;
     }
 
-    static List<Gap> gaps(int[] matching, int otherSize) {
+    public static List<Gap> gaps(int[] matching, int otherSize) {
         List<Gap> gaps = new ArrayList<>();
         int from = 0;
         int otherFrom = 0;
@@ -56,7 +56,7 @@ final class Diff {
     }
 
     /** Matches equal elements at both ends of each gap. */
-    static void matchEnds(List<String> one, List<String> other, int[] matching) {
+    public static void matchEnds(List<String> one, List<String> other, int[] matching) {
         for (Gap gap : gaps(matching, other.size())) {
             int from = gap.from();
             int otherFrom = gap.otherFrom();
@@ -72,7 +72,7 @@ final class Diff {
     }
 
     /** Matches as many equal elements as possible in each gap, except blank ones and where too many differ. */
-    static void matchEqual(List<String> one, List<String> other, int[] matching) {
+    public static void matchEqual(List<String> one, List<String> other, int[] matching) {
         for (Gap gap : gaps(matching, other.size())) {
             List<Integer> own = candidates(one, gap.from(), gap.to(), other.subList(gap.otherFrom(), gap.otherTo()));
             List<Integer> others = candidates(other, gap.otherFrom(), gap.otherTo(), one.subList(gap.from(), gap.to()));

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -13,19 +13,19 @@ import java.util.regex.Pattern;
  * @param images         the length of all embedded images
  * @param expandedLength with marks repeated for each run of text, and containers for each block
  */
-record InputLimits(long length, long images, long blocks, long expandedLength) {
-    static final InputLimits STANDARD = new InputLimits(1_000_000, 64_000_000, 100_000, 16_000_000);
+public record InputLimits(long length, long images, long blocks, long expandedLength) {
+    public static final InputLimits STANDARD = new InputLimits(1_000_000, 64_000_000, 100_000, 16_000_000);
     /** For what is stored already. */
-    static final InputLimits NONE = new InputLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final InputLimits NONE = new InputLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
-    static final int MAX_ELEMENT_DEPTH = 256;
+    public static final int MAX_ELEMENT_DEPTH = 256;
     private static final int MAX_MEMBERS = 1_000;
     /** About the stored length of an entry of {@code $in}. */
-    static final int ENTRY_LENGTH = 32;
+    public static final int ENTRY_LENGTH = 32;
     private static final Pattern IMAGE = Pattern.compile("data:image/[\\w.+-]{1,20};base64,[A-Za-z0-9+/=]*+");
 
     /** Returns limits under which a text can be set to its export, and can grow to twice that size. */
-    InputLimits atLeastTwice(String export, List<Block> stored) {
+    public InputLimits atLeastTwice(String export, List<Block> stored) {
         long embedded = imageLength(export);
         long expanded = stored.stream().mapToLong(InputLimits::expandedLength).sum();
         // Markdown becomes HTML first, which is longer.
@@ -34,7 +34,7 @@ record InputLimits(long length, long images, long blocks, long expandedLength) {
                 Math.max(expandedLength, Math.max(2 * expanded, 16 * (export.length() - embedded))));
     }
 
-    static long imageLength(String input) {
+    public static long imageLength(String input) {
         long length = 0;
         for (var image = IMAGE.matcher(input); image.find();) {
             length += image.end() - image.start();
@@ -42,7 +42,7 @@ record InputLimits(long length, long images, long blocks, long expandedLength) {
         return length;
     }
 
-    static long expandedLength(Block block) {
+    public static long expandedLength(Block block) {
         long length = 0;
         for (Container container : block.path) {
             length += ENTRY_LENGTH + length(Attributes.object(container.entry, "attrs"));
@@ -64,31 +64,31 @@ record InputLimits(long length, long images, long blocks, long expandedLength) {
         return length;
     }
 
-    void checkLength(long count) {
+    public void checkLength(long count) {
         check(count, length, "characters");
     }
 
-    void checkImages(long count) {
+    public void checkImages(long count) {
         check(count, images, "characters in embedded images");
     }
 
-    void checkBlocks(long count) {
+    public void checkBlocks(long count) {
         check(count, blocks, "blocks");
     }
 
-    void checkExpandedLength(long count) {
+    public void checkExpandedLength(long count) {
         check(count, expandedLength, "characters with its links and containers repeated");
     }
 
-    static void checkDepth(int depth) {
+    public static void checkDepth(int depth) {
         check(depth, Schema.MAX_DEPTH, "levels of containers (a quote is one, a list two, a table three)");
     }
 
-    static void checkElementDepth(int depth) {
+    public static void checkElementDepth(int depth) {
         check(depth, MAX_ELEMENT_DEPTH, "levels of elements");
     }
 
-    static void checkMembers(int count) {
+    public static void checkMembers(int count) {
         check(count, MAX_MEMBERS, "marks or attributes of one node");
     }
 
@@ -100,7 +100,7 @@ record InputLimits(long length, long images, long blocks, long expandedLength) {
     }
 
     /** Replaces NUL and halves of surrogate pairs by U+FFFD. */
-    static String wellFormed(String text) {
+    public static String wellFormed(String text) {
         StringBuilder result = new StringBuilder(text.length());
         text.codePoints().forEach(point -> result
                 .appendCodePoint(point == 0 || Character.getType(point) == Character.SURROGATE ? 0xFFFD : point));

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of docs/specifications/rich-text.md: keys of their own for the attributes of containers and marks, so that
  * concurrent changes of different ones merge. All other classes see only combined values.
  */
-final class Parts {
+public final class Parts {
     private static final String PATH = "path";
     private static final String CHECK = "$";
     private static final String TEXT_STYLE = "textStyle";
@@ -43,7 +43,7 @@ final class Parts {
     }
 
     /** Returns stored attributes with their parts applied, and without parts. */
-    static JsonObject combine(JsonObject stored) {
+    public static JsonObject combine(JsonObject stored) {
         if (stored.size() == 0) {
             return stored;
         }
@@ -69,7 +69,7 @@ final class Parts {
     }
 
     /** Returns whether a key has the form of a part or a check. */
-    static boolean isPartName(String key) {
+    public static boolean isPartName(String key) {
         return key.indexOf('.') > 0 && !key.startsWith("$.") && !key.startsWith("$null.");
     }
 
@@ -143,7 +143,7 @@ final class Parts {
     }
 
     /** Returns the changes after which stored attributes combine to the wanted ones. Null removes an attribute. */
-    static JsonObject changes(JsonObject stored, JsonObject wanted) {
+    public static JsonObject changes(JsonObject stored, JsonObject wanted) {
         JsonObject before = combine(stored);
         JsonObject changes = Attributes.difference(before, wanted);
         JsonObject.Builder all = JsonObject.builder();

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import static java.util.Map.entry;
 
@@ -9,7 +9,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,25 +28,25 @@ import org.jspecify.annotations.Nullable;
  * @param open    whether types and attributes that the standard schema lacks are shown, too
  * @param sources addresses of images that are allowed whatever their scheme is
  */
-record Schema(Set<String> schemes, boolean open, Set<String> sources) {
-    static final Schema STANDARD = new Schema(Set.of(), false);
+public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
+    public static final Schema STANDARD = new Schema(Set.of(), false);
 
-    static final String BLOCK = "$block";
-    static final String EMBED = "$embed";
-    static final String IN = "$in";
-    static final String TEXT = "$text";
-    static final String MARKER = "\uFFFC";
-    static final String LINE_BREAK = "\u2028";
-    static final String SUMMARY = "detailsSummary";
+    public static final String BLOCK = "$block";
+    public static final String EMBED = "$embed";
+    public static final String IN = "$in";
+    public static final String TEXT = "$text";
+    public static final String MARKER = "\uFFFC";
+    public static final String LINE_BREAK = "\u2028";
+    public static final String SUMMARY = "detailsSummary";
     /** The most containers around a block. */
-    static final int MAX_DEPTH = 64;
+    public static final int MAX_DEPTH = 64;
 
-    static final Set<String> TEXT_BLOCKS = Set.of("paragraph", "heading", "codeBlock", SUMMARY);
+    public static final Set<String> TEXT_BLOCKS = Set.of("paragraph", "heading", "codeBlock", SUMMARY);
     /** Blocks without content. */
-    static final Set<String> ATOMS = Set.of("horizontalRule", "image", "blockMath", "youtube", "twitch", "audio");
-    static final Set<String> EMBEDS = Set.of("image", "mention", "emoji", "inlineMath", "formula", "video");
+    public static final Set<String> ATOMS = Set.of("horizontalRule", "image", "blockMath", "youtube", "twitch", "audio");
+    public static final Set<String> EMBEDS = Set.of("image", "mention", "emoji", "inlineMath", "formula", "video");
     /** In the order of Tiptap. */
-    static final List<String> MARKS = List.of("link", "textStyle", "bold", "code", "italic", "strike", "underline",
+    public static final List<String> MARKS = List.of("link", "textStyle", "bold", "code", "italic", "strike", "underline",
             "highlight", "subscript", "superscript");
 
     /* Quill's embeds have names that applications also give to their own types. */
@@ -92,7 +92,7 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
                     size("lineHeight"))),
             entry("highlight", List.of(size("color"))));
 
-    Schema(Set<String> schemes, boolean open) {
+    public Schema(Set<String> schemes, boolean open) {
         this(schemes, open, Set.of());
     }
 
@@ -124,24 +124,24 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     }
 
     /** Returns the names of the attributes that a type has in the standard schema. */
-    static List<String> names(String type) {
+    public static List<String> names(String type) {
         return ATTRIBUTES.getOrDefault(type, List.of()).stream().map(Attribute::name).toList();
     }
 
     /** Returns whether a value has the right form for an attribute of the standard schema. */
-    static boolean allows(String type, String name, JsonValue value) {
+    public static boolean allows(String type, String name, JsonValue value) {
         return ATTRIBUTES.getOrDefault(type, List.of()).stream()
                 .anyMatch(attribute -> attribute.name().equals(name) && attribute.valid().test(value));
     }
 
     /** Returns whether a type is the application's own, and is shown. */
-    boolean showsOwn(String type) {
+    public boolean showsOwn(String type) {
         return open && !type.isEmpty() && !TEXT_BLOCKS.contains(type) && !ATOMS.contains(type) && Kind.of(type) == null
                 && (!EMBEDS.contains(type) || WITH_VALUE.contains(type))
                 && !Set.of("doc", "text", "hardBreak").contains(type);
     }
 
-    boolean showsEmbed(Run run) {
+    public boolean showsEmbed(Run run) {
         String type = run.embed();
         return showsOwn(type) || EMBEDS.contains(type)
                 && (!WITH_VALUE.contains(type) || attributes(type, run.attributes(), "$.").has("value"));
@@ -171,7 +171,7 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     }
 
     /** Returns the valid attributes that are not the default. In {@code values}, their names have a prefix. */
-    JsonObject attributes(String type, JsonObject values, String prefix) {
+    public JsonObject attributes(String type, JsonObject values, String prefix) {
         JsonObject valid = JsonObject.EMPTY;
         for (Attribute attribute : ATTRIBUTES.getOrDefault(type, List.of())) {
             JsonValue value = values.get(prefix + attribute.name());
@@ -196,7 +196,7 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
         return all.build();
     }
 
-    static JsonObject withDefaults(String type, JsonObject attributes) {
+    public static JsonObject withDefaults(String type, JsonObject attributes) {
         JsonObject.Builder all = Attributes.builder(attributes);
         for (Attribute attribute : ATTRIBUTES.getOrDefault(type, List.of())) {
             if (!attributes.has(attribute.name())) {
@@ -207,7 +207,7 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     }
 
     /** Returns the stored form of a block or an embed, with those of the values that are valid. */
-    JsonObject marker(String kind, String type, JsonObject values) {
+    public JsonObject marker(String kind, String type, JsonObject values) {
         JsonObject valid = attributes(type, values, "");
         JsonObject.Builder marker = JsonObject.builder().put(kind, type);
         for (int i = 0; i < valid.size(); i++) {
@@ -217,14 +217,13 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     }
 
     /** Returns the type of the mark with a key, which has a suffix if an editor lets such marks overlap. */
-    static String markType(String key) {
+    public static String markType(String key) {
         int colon = key.indexOf(':');
         return colon < 0 ? key : key.substring(0, colon);
     }
 
     /** Returns the stored value of a mark with those of the values that are valid, or null if it cannot be shown. */
-    @Nullable
-    JsonValue mark(String type, JsonObject values) {
+    public @Nullable JsonValue mark(String type, JsonObject values) {
         JsonObject valid = attributes(type, values, "");
         if (type.equals("link") ? !valid.has("href") : !MARKS.contains(type) && (!open || type.startsWith("$"))) {
             return null;
@@ -233,7 +232,7 @@ record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     }
 
     /** Returns the marks that are shown among the attributes of characters. Of a standard type, the last key counts. */
-    JsonObject marks(JsonObject attributes) {
+    public JsonObject marks(JsonObject attributes) {
         if (attributes.size() == 0) {
             return attributes;
         }

@@ -1,7 +1,7 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -12,15 +12,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Text that was typed in a cell while another user merged that: it is shown in the merged cell, but stored later. */
-final class MergedCells {
-    static final String MERGED = "$merged";
+public final class MergedCells {
+    public static final String MERGED = "$merged";
 
     private record Cell(Container table, @Nullable String row, @Nullable String column) {}
 
     private MergedCells() {}
 
     /** Returns stored blocks in the order in which they are shown. */
-    static List<Block> shown(List<Block> stored) {
+    public static List<Block> shown(List<Block> stored) {
         Map<Cell, List<Container>> cells = new HashMap<>();
         Map<Container, List<Block>> moved = new HashMap<>();
         List<Block> others = new ArrayList<>();
@@ -71,7 +71,7 @@ final class MergedCells {
      * Returns the plan in the order of the stored text. Where the outermost container changes anyway, the text moves to
      * the place where it is shown.
      */
-    static List<PlannedBlock> stored(List<PlannedBlock> plan, List<Block> stored, Set<Container> touched) {
+    public static List<PlannedBlock> stored(List<PlannedBlock> plan, List<Block> stored, Set<Container> touched) {
         Set<Block> kept = new HashSet<>();
         plan.stream().filter(planned -> planned.source != null).forEach(planned -> kept.add(planned.source));
         Map<Block, List<PlannedBlock>> staying = new HashMap<>();

@@ -1,39 +1,38 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A paragraph, heading, image or other block with its containers. A document is a list of these. */
-final class Block {
-    static final JsonObject PARAGRAPH = JsonObject.of(Schema.BLOCK, JsonValue.of("paragraph"));
-    static final JsonObject SUMMARY = JsonObject.of(Schema.BLOCK, JsonValue.of(Schema.SUMMARY));
+public final class Block {
+    public static final JsonObject PARAGRAPH = JsonObject.of(Schema.BLOCK, JsonValue.of("paragraph"));
+    public static final JsonObject SUMMARY = JsonObject.of(Schema.BLOCK, JsonValue.of(Schema.SUMMARY));
 
     /** An unknown entry of {@code $in}, inside {@code depth} known containers. */
-    record Unknown(int depth, JsonObject entry) {}
+    public record Unknown(int depth, JsonObject entry) {}
 
-    final Schema schema;
+    public final Schema schema;
     /** The attributes of the start marker. */
-    final JsonObject marker;
+    public final JsonObject marker;
     /** The type that is shown. */
-    final String type;
+    public final String type;
     /** The containers, outermost first. */
-    final List<Container> path;
+    public final List<Container> path;
     /** The content, including what is hidden. */
-    final List<Run> runs = new ArrayList<>();
+    public final List<Run> runs = new ArrayList<>();
     /** The stored entries for {@link #path}; none if the marker is not stored. */
-    List<JsonObject> entries = List.of();
-    List<Unknown> unknown = List.of();
-    int markerAt = Run.NOT_STORED;
-    int newlineAt = Run.NOT_STORED;
+    public List<JsonObject> entries = List.of();
+    public List<Unknown> unknown = List.of();
+    public int markerAt = Run.NOT_STORED;
+    public int newlineAt = Run.NOT_STORED;
     /** The block that it follows in the stored text, if {@link MergedCells} shows it elsewhere. */
-    @Nullable
-    Block storedAfter;
+    public @Nullable Block storedAfter;
 
-    Block(Schema schema, JsonObject marker, List<Container> path) {
+    public Block(Schema schema, JsonObject marker, List<Container> path) {
         this.schema = schema;
         this.marker = marker;
         this.path = new ArrayList<>(path);
@@ -44,44 +43,44 @@ final class Block {
         type = shown ? stored : "paragraph";
     }
 
-    JsonObject attributes() {
+    public JsonObject attributes() {
         return schema.attributes(type, marker, "$.");
     }
 
     /** Returns the containers of content that follows a block without a marker of its own. */
-    static List<Container> pathAfter(List<Container> path) {
+    public static List<Container> pathAfter(List<Container> path) {
         return !path.isEmpty() && path.getLast().kind == Kind.DETAILS ? path.subList(0, path.size() - 1) : path;
     }
 
     /** Returns the position of the first stored character. A block that only a repair has added has none. */
-    int start() {
+    public int start() {
         return markerAt != Run.NOT_STORED ? markerAt : runs.isEmpty() ? newlineAt : runs.getFirst().at();
     }
 
     /** Returns the position after the last stored character of a block without a marker. */
-    int end() {
+    public int end() {
         return newlineAt != Run.NOT_STORED ? newlineAt + 1 : runs.getLast().at() + runs.getLast().text().length();
     }
 
-    boolean isCode() {
+    public boolean isCode() {
         return type.equals("codeBlock");
     }
 
     /** Returns whether the type has no content. */
-    boolean isAtom() {
+    public boolean isAtom() {
         return Schema.ATOMS.contains(type);
     }
 
-    boolean shows(Run run) {
+    public boolean shows(Run run) {
         return !run.isMarker() || !isCode() && !type.equals(Schema.SUMMARY) && schema.showsEmbed(run);
     }
 
     /** Returns the content that is shown, with only valid marks and attributes. */
-    List<Run> shownRuns() {
+    public List<Run> shownRuns() {
         return runs.stream().filter(this::shows).map(this::shown).toList();
     }
 
-    Run shown(Run run) {
+    public Run shown(Run run) {
         JsonObject marks = schema.marks(run.attributes());
         if (!run.isMarker()) {
             return new Run(run.text(), marks, run.at());
@@ -93,20 +92,20 @@ final class Block {
     }
 
     /** Returns whether this is a paragraph that shows at most white space. */
-    boolean isBlank() {
+    public boolean isBlank() {
         return type.equals("paragraph")
                 && runs.stream().allMatch(run -> !shows(run) || run.text().chars().allMatch(Block::isSpace));
     }
 
-    boolean hasUnknownContent() {
+    public boolean hasUnknownContent() {
         return !type.equals(Attributes.string(marker, Schema.BLOCK)) || !runs.stream().allMatch(this::shows);
     }
 
-    static boolean isSpace(int character) {
+    public static boolean isSpace(int character) {
         return Character.isWhitespace(character) || Character.isSpaceChar(character);
     }
 
-    String plainText() {
+    public String plainText() {
         StringBuilder text = new StringBuilder(isAtom() ? label(type, attributes()) : "");
         JsonObject previous = JsonObject.EMPTY;
         for (Run run : shownRuns()) {
@@ -126,7 +125,7 @@ final class Block {
     }
 
     /** Returns the text that stands for an embed, or for a block without content. */
-    static String label(String type, JsonObject values) {
+    public static String label(String type, JsonObject values) {
         if (type.equals("image")) {
             return Attributes.string(values, "alt", "");
         }
@@ -145,7 +144,7 @@ final class Block {
      * Divides the blocks of a container at some depth by its children. A part is one block whose path has that length,
      * or all blocks of an inner container.
      */
-    static List<List<Block>> children(List<Block> blocks, int depth) {
+    public static List<List<Block>> children(List<Block> blocks, int depth) {
         List<List<Block>> children = new ArrayList<>();
         int from = 0;
         for (int to = 1; to <= blocks.size(); to++) {

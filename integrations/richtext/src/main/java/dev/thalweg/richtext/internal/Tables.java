@@ -1,4 +1,4 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;

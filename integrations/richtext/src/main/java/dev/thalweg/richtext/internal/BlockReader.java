@@ -1,9 +1,9 @@
-package dev.thalweg.richtext;
+package dev.thalweg.richtext.internal;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.richtext.Container.Kind;
+import dev.thalweg.richtext.internal.Container.Kind;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Divides a stored text into blocks. It accepts every text. */
-final class BlockReader {
+public final class BlockReader {
     private final Schema schema;
     private final List<Block> blocks = new ArrayList<>();
     private @Nullable Block open;
@@ -23,7 +23,7 @@ final class BlockReader {
     }
 
     /** Reads the base of some contents. The positions of the blocks do not count suggested insertions. */
-    static List<Block> read(Schema schema, List<TextEdit> contents) {
+    public static List<Block> read(Schema schema, List<TextEdit> contents) {
         BlockReader reader = new BlockReader(schema);
         int position = 0;
         for (TextEdit edit : SuggestionKeys.base(contents)) {
@@ -111,7 +111,7 @@ final class BlockReader {
     }
 
     /** Returns whether a block continues the container at some depth of the previous one, given the outer ones. */
-    static boolean continues(List<Container> previous, List<Container> path, List<JsonObject> entries,
+    public static boolean continues(List<Container> previous, List<Container> path, List<JsonObject> entries,
             int depth) {
         if (depth >= previous.size() || depth >= path.size()
                 || !Container.continues(previous.get(depth).entry, entries.get(depth))) {
