@@ -53,7 +53,7 @@ class ImportTest {
                 <p class=MsoListParagraphCxSpMiddle style='margin-left:1.0in'><span>o%1$s</span>Gas
                 <p class=MsoListParagraphCxSpLast>4.%1$sPot<p class=MsoNormal>4.1%1$sLid"""
                 .formatted("<span style='font:7.0pt \"Times New Roman\"'>&nbsp;&nbsp; </span>"), MARKDOWN))
-                .isEqualTo("# 2 Gear\n\n3. Stove\n   - Gas\n4. Pot\n\n4.1 Lid\n");
+                .isEqualTo("# 2 Gear\n\n3. Stove\n   - Gas\n4. Pot\n\n4\\.1 Lid\n");
     }
 
     @Test
