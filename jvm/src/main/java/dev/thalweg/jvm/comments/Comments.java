@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
+import dev.thalweg.jvm.internal.ImportedThread;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
@@ -212,6 +213,41 @@ public final class Comments {
         }
         String id = newId();
         write(id, author, body, 0, Quotation.of(objects.handle(text), characters, range), mentions);
+        return anchor(text, id, range);
+    }
+
+    /** Stores the comments of a file, and reads the text and the other comments only once for that. Not API. */
+    public void addImported(SharedString text, ImportedThread... threads) {
+        String characters = Quotation.characters(text, 0, text.getLength());
+        Map<String, List<StoredComment>> existing = stored(id -> true);
+        for (ImportedThread thread : threads) {
+            List<StoredComment> earlier = existing.get(thread.id());
+            Range range = earlier == null ? Quotation.trimmed(text, thread.from(), thread.to()) : null;
+            Quotation quotation = new Quotation(Target.DOCUMENT.handle(), "", null);
+            if (earlier != null) {
+                Quotation first = earlier.getFirst().quotation();
+                quotation = first.isSurroundedIn(characters) ? first : new Quotation(first.text(), first.quote(), null);
+            } else if (range != null) {
+                quotation = Quotation.of(objects.handle(text), characters, range);
+            }
+            double order = earlier == null ? 0 : earlier.getLast().order() + 1;
+            for (Comment comment : thread.comments()) {
+                requireBody(comment.body());
+                StoredComment stored = new StoredComment(thread.id(), comment, order++, quotation, List.of());
+                map.set(stored.key(), stored.toJson());
+            }
+            if (range != null) {
+                anchor(text, thread.id(), range);
+            }
+            if (thread.resolved()) {
+                Comment last = thread.comments().getLast();
+                map.set(thread.id(),
+                        StoredComment.signed(last.author()).put("time", last.created().toEpochMilli()).build());
+            }
+        }
+    }
+
+    private String anchor(SharedString text, String id, Range range) {
         text.enable(WriteOption.INTERVAL_STICKINESS);
         return anchors(text).add(range.from(), Side.BEFORE, range.to() - 1, Side.AFTER,
                 JsonObject.of("intervalId", JsonValue.of(id)));
